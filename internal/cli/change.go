@@ -119,7 +119,7 @@ func (c *change) checkNamespace(namespace string) error {
 
 // release returns what the tool does with the manifests.
 func (c *change) release(find func(plan.Ref) plan.Object) (*release.Release, error) {
-	return release.Of(release.Tool(c.ApplyWith), c.Manifests, c.Previous, find)
+	return release.Of(c.ApplyWith, c.Manifests, c.Previous, find)
 }
 
 // asksServer reports whether there is an API server that knows more than the simulation.

@@ -71,10 +71,9 @@ func (o *previewOptions) addFlags(flags *flag.FlagSet) {
 	flags.BoolVar(&o.isRecursive, "R", false, "")
 	flags.BoolVar(&o.isRecursive, "recursive", false, "")
 	flags.Func("apply-with", "", func(value string) error {
-		if o.applyWith = value; !slices.Contains(release.Tools, release.Tool(value)) {
-			return errors.New("choose from kubectl, server-side, helm, argocd, flux")
-		}
-		return nil
+		o.applyWith = value
+		_, err := release.Parse(value)
+		return err
 	})
 	flags.Func("accept", "", func(value string) error {
 		accepted, err := parseSelection(value)

@@ -99,7 +99,7 @@ func (c *change) attemptFor(step *release.Step) *attempt {
 		a.args = []string{"create"}
 	case step.Manager != "":
 		a.args = []string{"apply", "--server-side", "--field-manager=" + step.Manager, "--force-conflicts=" + strconv.FormatBool(step.ForcesConflicts)}
-	case step.UsesKubectlApply() && step.Tool == release.Kubectl:
+	case step.UsesKubectlApply() && step.Tool.Family == release.Kubectl:
 		if release.IsTooLong(step.Manifest) && c.ApplyWith == "" { // so kubectl is not the tool
 			return nil
 		}

@@ -103,7 +103,7 @@ func newRequest(cluster *snapshot.Cluster, change Change, options Options) (*app
 		r.Refused[release.Key(ref)] = refusal
 	}
 	var err error
-	r.Release, err = release.Of(release.Tool(change.ApplyWith), change.Manifests, change.Previous, func(ref plan.Ref) plan.Object {
+	r.Release, err = release.Of(change.ApplyWith, change.Manifests, change.Previous, func(ref plan.Ref) plan.Object {
 		return release.Find(r.Observed, ref)
 	})
 	return r, err
@@ -119,7 +119,7 @@ func reportOn(r *apply.Request, options Options) (*Report, error) {
 	}
 	judgment := check.Change(result, found, check.Limits{MinAvailable: options.MinAvailable, Within: options.Within})
 
-	report := &Report{AppliedWith: string(r.Release.Tool), Removed: r.Removed(), services: judgment.Services, unchecked: judgment.Unchecked}
+	report := &Report{AppliedWith: string(r.Release.Tool.Family), Removed: r.Removed(), services: judgment.Services, unchecked: judgment.Unchecked}
 	report.Findings, report.NotChecked = export(judgment.Findings)
 	for _, step := range result.WorkloadSteps() {
 		f := report.forecastOfStep(result, step)
@@ -144,7 +144,7 @@ func (r *Report) forecastOfStep(result *apply.Result, step *release.Step) *Forec
 	case slices.ContainsFunc(result.Refusals, func(other apply.Refusal) bool { return other.Step == step }):
 		f.End = play.DoneOnPurpose(step.Ref, "not simulated")
 	default:
-		f.End = play.DoneOnPurpose(step.Ref, result.Release.Tool.Title()+" does not apply this workload in this change")
+		f.End = play.DoneOnPurpose(step.Ref, result.Release.Tool.Title+" does not apply this workload in this change")
 	}
 	return f
 }

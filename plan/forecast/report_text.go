@@ -163,7 +163,8 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 		}
 	}
 	if r.AppliedWith != "" {
-		verdict += fmt.Sprintf(" (forecast for %s)", release.Tool(r.AppliedWith).Title())
+		tool, _ := release.Parse(r.AppliedWith) // a caller may have set any name
+		verdict += fmt.Sprintf(" (forecast for %s)", tool.Title)
 	}
 	return words.OneLine(verdict)
 }

@@ -28,12 +28,12 @@ func (s *Step) Merged() (plan.Object, error) {
 		return nil, err
 	}
 	live, last := s.Live, []byte(nil)
-	_, entry := managerOf(live, s.Tool)
+	_, entry := managerOf(live, s.Tool.Family)
 	lastApplied := live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
 	switch {
 	case entry != nil && (s.Manager != "" || s.Previous == nil && lastApplied == ""):
 		live, err = patch.WithoutDropped(live, *entry, written)
-	case lastApplied != "" && s.Tool != Helm: // Helm does not read the annotation
+	case lastApplied != "" && s.Tool.Family != Helm: // Helm does not read the annotation
 		last = []byte(lastApplied)
 	case s.Previous != nil:
 		last, err = encode(s.Previous)
@@ -77,17 +77,17 @@ func (s *Step) keepsRollingUpdate(manager *metav1.ManagedFieldsEntry) bool {
 // KnowsDroppedFields reports whether [Step.Merged] knows all fields that the tool removes.
 // managedFields do not show the fields of a client-side merge that somebody has changed since.
 func (s *Step) KnowsDroppedFields() bool {
-	if s.Live == nil || s.IsHook || s.Previous != nil || s.Tool == Kubectl {
+	if s.Live == nil || s.IsHook || s.Previous != nil || s.Tool.Family == Kubectl {
 		return true
 	}
-	_, entry := managerOf(s.Live, s.Tool)
-	return entry != nil && s.Manager != "" || s.Tool != Helm && s.Live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
+	_, entry := managerOf(s.Live, s.Tool.Family)
+	return entry != nil && s.Manager != "" || s.Tool.Family != Helm && s.Live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
 }
 
 // UsesKubectlApply reports whether the tool writes the object as a client-side "kubectl apply"
 // does.
 func (s *Step) UsesKubectlApply() bool {
-	return (s.Tool == Kubectl || s.Tool == ArgoCD) && s.Manager == "" && !s.isReplaced
+	return (s.Tool.Family == Kubectl || s.Tool.Family == ArgoCD) && s.Manager == "" && !s.isReplaced
 }
 
 // IsTooLong reports whether a manifest does not fit into the annotation in which a client-side

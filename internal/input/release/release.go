@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
@@ -15,20 +16,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
-
-// Tool is what applies the manifests.
-type Tool string
-
-const (
-	Kubectl    Tool = "kubectl"
-	ServerSide Tool = "server-side"
-	Helm       Tool = "helm"
-	ArgoCD     Tool = "argocd"
-	Flux       Tool = "flux"
-)
-
-// Tools are all tools.
-var Tools = []Tool{Kubectl, ServerSide, Helm, ArgoCD, Flux}
 
 // Phase is when an object is written.
 type Phase int
@@ -76,14 +63,11 @@ type Release struct {
 
 // Of returns what a tool does. If the tool is empty, clear signs choose it. Previous are the
 // manifests of the last release, if they are known. find returns a live object, or nil.
-func Of(tool Tool, objects, previousObjects []plan.Object, find func(plan.Ref) plan.Object) (*Release, error) {
+func Of(toolName string, objects, previousObjects []plan.Object, find func(plan.Ref) plan.Object) (*Release, error) {
 	manifests, err := asWritten(objects)
 	previous, errPrevious := asWritten(previousObjects)
 	if err := errors.Join(err, errPrevious); err != nil {
 		return nil, err
-	}
-	if tool != "" && !slices.Contains(Tools, tool) {
-		return nil, fmt.Errorf("unknown tool %q: choose from %s", tool, Tools)
 	}
 	last := map[plan.Ref]*unstructured.Unstructured{}
 	for _, manifest := range previous {
@@ -97,17 +81,19 @@ func Of(tool Tool, objects, previousObjects []plan.Object, find func(plan.Ref) p
 		}
 		r.Steps = append(r.Steps, step)
 	}
-	r.Tool = cmp.Or(tool, detect(r.Steps))
-	isInstall := !slices.ContainsFunc(previous, func(m *unstructured.Unstructured) bool { return !isHook(r.Tool, m) }) &&
+	if r.Tool, err = Parse(cmp.Or(toolName, string(detect(r.Steps)))); err != nil {
+		return nil, fmt.Errorf("unknown tool %q: %w", toolName, err)
+	}
+	isInstall := !slices.ContainsFunc(previous, func(m *unstructured.Unstructured) bool { return !r.Tool.IsHook(m) }) &&
 		!slices.ContainsFunc(r.Steps, belongsToRelease)
 	stays := map[plan.Ref]bool{}
 	for _, step := range r.Steps {
 		step.configure(r.Tool, isInstall)
 		// Helm does not count hooks as part of a release. So it deletes an object that becomes a
 		// hook.
-		stays[Key(step.Ref)] = stays[Key(step.Ref)] || r.Tool != Helm || !step.IsHook
+		stays[Key(step.Ref)] = stays[Key(step.Ref)] || r.Tool.Family != Helm || !step.IsHook
 	}
-	if at := slices.IndexFunc(r.Steps, func(s *Step) bool { return s.Manager != "" }); r.Tool == Helm && at >= 0 {
+	if at := slices.IndexFunc(r.Steps, func(s *Step) bool { return s.Manager != "" }); r.Tool.Family == Helm && at >= 0 {
 		for _, step := range r.Steps { // Helm applies a release as it has installed it
 			if step.Live == nil {
 				step.Manager, step.ForcesConflicts = r.Steps[at].Manager, r.Steps[at].ForcesConflicts
@@ -115,9 +101,9 @@ func Of(tool Tool, objects, previousObjects []plan.Object, find func(plan.Ref) p
 		}
 	}
 	for _, manifest := range previous {
-		switch {
-		case stays[Key(plan.RefTo(manifest))] || manifest.GetName() == "" || isHook(r.Tool, manifest):
-		case isKept(r.Tool, manifest, find(plan.RefTo(manifest))):
+		switch live := find(plan.RefTo(manifest)); {
+		case stays[Key(plan.RefTo(manifest))] || manifest.GetName() == "" || r.Tool.IsHook(manifest):
+		case r.Tool.isKept(manifest) || live != nil && r.Tool.isKept(live):
 			r.Kept = append(r.Kept, manifest)
 		default:
 			r.Dropped = append(r.Dropped, manifest)
@@ -140,7 +126,7 @@ func asWritten(objects []plan.Object) (manifests []*unstructured.Unstructured, e
 // belongsToRelease reports whether a step shows that the release is installed already. Namespaces
 // and CustomResourceDefinitions are often created ahead, and hooks outlive a release.
 func belongsToRelease(s *Step) bool {
-	return s.Live != nil && !isHook(Helm, s.Manifest) && s.Ref.Kind != "Namespace" && s.Ref.Kind != "CustomResourceDefinition"
+	return s.Live != nil && !(helm{}).IsHook(s.Manifest) && s.Ref.Kind != "Namespace" && s.Ref.Kind != "CustomResourceDefinition"
 }
 
 // In returns the steps of a phase in batches. The tool writes a batch, and waits for its Jobs
@@ -151,14 +137,14 @@ func (r *Release) In(phase Phase) (batches [][]*Step) {
 		return [][]*Step{steps}
 	}
 	slices.SortStableFunc(steps, func(a, b *Step) int {
-		if r.Tool == Helm {
+		if r.Tool.Family == Helm {
 			return cmp.Or(cmp.Compare(a.weight, b.weight), cmp.Compare(a.Ref.Name, b.Ref.Name), cmp.Compare(a.runs(), b.runs()))
 		}
 		return cmp.Compare(a.weight, b.weight)
 	})
 	for i, step := range steps {
 		// Helm creates one hook at a time. Argo CD creates all hooks of a wave together.
-		if i == 0 || r.Tool == Helm && steps[i-1].runs() == 1 || r.Tool != Helm && steps[i-1].weight != step.weight {
+		if i == 0 || r.Tool.Family == Helm && steps[i-1].runs() == 1 || r.Tool.Family != Helm && steps[i-1].weight != step.weight {
 			batches = append(batches, nil)
 		}
 		batches[len(batches)-1] = append(batches[len(batches)-1], step)
@@ -197,7 +183,30 @@ func Find(cluster *snapshot.Cluster, ref plan.Ref) plan.Object {
 // WasHook reports whether the object was a hook in the last release.
 func (s *Step) WasHook() bool {
 	if s.Previous != nil {
-		return isHook(s.Tool, s.Previous)
+		return s.Tool.IsHook(s.Previous)
 	}
-	return s.Live != nil && isHook(s.Tool, s.Live)
+	return s.Live != nil && s.Tool.IsHook(s.Live)
+}
+
+// configure reads from the annotations of a step what the tool does with it.
+func (s *Step) configure(tool Tool, isInstall bool) {
+	s.Tool, s.IsHook = tool, tool.IsHook(s.Manifest)
+	_, entry := managerOf(s.Live, tool.Family)
+	if entry != nil && entry.Operation == metav1.ManagedFieldsOperationApply {
+		s.Manager = entry.Manager // Helm and Argo CD can apply on the server or merge on the client
+	}
+	tool.configure(s, isInstall)
+}
+
+func (s *Step) phaseOf(isBefore, isDuring, isAfter bool) Phase {
+	s.runsAgain = isAfter && (isBefore || isDuring)
+	switch {
+	case isBefore:
+		return PreHook
+	case isDuring || !s.IsHook:
+		return Main
+	case isAfter:
+		return PostHook
+	}
+	return Skipped
 }

@@ -25,7 +25,7 @@ func read(t *testing.T, text string) (objects []plan.Object) {
 }
 
 // stepOf returns the step for a Deployment with these fields. The live one may be empty.
-func stepOf(t *testing.T, tool Tool, live, previous, next string) *Step {
+func stepOf(t *testing.T, tool Family, live, previous, next string) *Step {
 	t.Helper()
 	deployment := func(fields string) []plan.Object {
 		if fields == "" {
@@ -33,7 +33,7 @@ func stepOf(t *testing.T, tool Tool, live, previous, next string) *Step {
 		}
 		return read(t, "{apiVersion: apps/v1, kind: Deployment, "+fields+"}")
 	}
-	r, err := Of(tool, deployment(next), deployment(previous), func(plan.Ref) plan.Object {
+	r, err := Of(string(tool), deployment(next), deployment(previous), func(plan.Ref) plan.Object {
 		if live == "" {
 			return nil
 		}
@@ -64,7 +64,7 @@ func TestDetect(t *testing.T) {
 	const chart = "metadata: {name: web, labels: {app.kubernetes.io/managed-by: Helm}"
 	for _, test := range []struct {
 		live, next string
-		want       Tool
+		want       Family
 	}{
 		{"", "metadata: {name: web}", Kubectl},
 		{"", chart + "}", Helm},
@@ -76,7 +76,7 @@ func TestDetect(t *testing.T) {
 		{managed("kubectl Apply "), "metadata: {name: web}", ServerSide},
 		{managed("helm Update ", "kubectl Update "), "metadata: {name: web}", Helm},
 	} {
-		if got := stepOf(t, "", test.live, "", test.next).Tool; got != test.want {
+		if got := stepOf(t, "", test.live, "", test.next).Tool.Family; got != test.want {
 			t.Errorf("%+v: got %s", test, got)
 		}
 	}
@@ -87,7 +87,7 @@ func TestDroppedField(t *testing.T) {
 	const six, own = ", spec: {replicas: 6}", "'f:replicas': {}"
 	const applied = `metadata: {name: web, annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec":{"replicas":6}}'}}`
 	for name, test := range map[string]struct {
-		tool           Tool
+		tool           Family
 		live, previous string
 		stays, isKnown bool
 	}{

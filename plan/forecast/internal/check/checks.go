@@ -91,7 +91,7 @@ func checksOf(r *apply.Request, step *release.Step) []func(*apply.Request, *rele
 	switch {
 	case isRefused && (!step.IsForced || step.Live == nil):
 		return []func(*apply.Request, *release.Step) finding.List{dryRunRefusal}
-	case isAccepted && (step.Manager != "" || step.Tool == release.Kubectl):
+	case isAccepted && (step.Manager != "" || step.Tool.Family == release.Kubectl):
 		return nil
 	case isAccepted:
 		return []func(*apply.Request, *release.Step) finding.List{unknownFields}

@@ -161,7 +161,7 @@ func (p *change) isReadByPods(ref plan.Ref) bool {
 
 // mayKeepValues reports whether a Secret differs only in values that a chart seems to generate.
 func (p *change) mayKeepValues(step *release.Step) bool {
-	if step.Ref.Kind != "Secret" || !step.Tool.Traits().RendersInCluster {
+	if step.Ref.Kind != "Secret" || !step.Tool.RendersInCluster {
 		return false
 	}
 	before, after := world.DataOf(release.Find(p.Observed, step.Ref)), world.DataOf(release.Find(p.Current, step.Ref))

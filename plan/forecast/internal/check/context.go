@@ -18,7 +18,7 @@ import (
 // withContext adds to findings what depends on the release as a whole, and not on the check: the
 // tool, its hooks, and the files.
 func (p *change) withContext(found finding.List) finding.List {
-	tool := p.Release.Tool.Traits()
+	tool := p.Release.Tool
 	for i := range found {
 		f := &found[i]
 		isAboutManifest := f.Severity == finding.Refusal || f.Reason == reasons.UnknownField

@@ -68,7 +68,7 @@ func unknownFields(p *apply.Request, step *release.Step) (found finding.List) {
 	switch {
 	case len(mistakes) == 0:
 		return found
-	case step.Manager == "" && step.Tool.Traits().SendsUnknownFields:
+	case step.Manager == "" && step.Tool.SendsUnknownFields:
 		message += ". A field that the API server does not know has no effect, and a server-side apply would refuse it"
 		return append(found, warn(step, reasons.UnknownField, message)...)
 	}
@@ -82,7 +82,7 @@ func tooLong(p *apply.Request, step *release.Step) finding.List {
 		return nil
 	}
 	const message = "the manifest is too large for the last-applied-configuration annotation (limit: 256 KiB), so a client-side apply fails"
-	if p.Release.Tool == release.Kubectl {
+	if p.Release.Tool.Family == release.Kubectl {
 		return refuse(step, reasons.ManifestTooLarge, message)
 	}
 	return warn(step, reasons.ManifestTooLarge, message)
@@ -237,9 +237,9 @@ func checkNamespaces(p *change) (found finding.List) {
 		const missing = "the namespace does not exist, and the change does not create it"
 		switch tool := p.Release.Tool; {
 		case exists || !isNeeded:
-		case tool.Traits().CreatesNamespace:
+		case tool.CreatesNamespace:
 			found.NotChecked("whether %s creates the namespace %s, which does not exist yet. The forecast assumes that the namespace is created",
-				tool.Title(), name)
+				tool.Title, name)
 		case p.IsToolNamed:
 			found.Add(finding.Refusal, reasons.NamespaceNotFound, ref, missing)
 		default: // it may be a chart without the usual labels

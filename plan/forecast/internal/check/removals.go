@@ -44,10 +44,10 @@ func checkRemovals(p *change) (found finding.List) {
 			names = append(names, plan.RefTo(obj).String())
 		}
 		found.NotChecked("what happens if %s deletes the objects that are no longer in the manifests (%s). To check this, add --apply-with %s",
-			p.Release.Tool.Title(), words.Some(names), p.Release.Tool)
+			p.Release.Tool.Title, words.Some(names), p.Release.Tool.Name)
 	}
 	if p.IsToolNamed && p.Release.Tool.Prunes() && p.Previous == nil {
-		found.NotChecked("which objects %s deletes. To check this, give the manifests of the last release with --last-release", p.Release.Tool.Title())
+		found.NotChecked("which objects %s deletes. To check this, give the manifests of the last release with --last-release", p.Release.Tool.Title)
 	}
 	return found
 }

@@ -103,7 +103,7 @@ func checkReplicas(p *change) (found finding.List) {
 		case after >= before || after == 0:
 			if !isSet && before > 1 && !m.Write.KnowsDroppedFields() {
 				found.NotChecked("whether the last release set spec.replicas in %s (the manifests of that release were not given). If it did, %s removes the field",
-					m.Ref, p.Release.Tool.Title())
+					m.Ref, p.Release.Tool.Title)
 			}
 		case scaler != nil:
 			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %d pods to %d, until %s scales it again",
