@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -65,14 +66,11 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	case d.DeletionTimestamp != nil: // only the status is written
 	case sets.awaitAdoption: // the next plan knows all ReplicaSets, and scales them
 		status = *d.Status.DeepCopy()
-	case course.final != nil && (sets.new != nil || d.Spec.Paused || replicasChanged):
-		next = scale(d, sets, converge(d, sets, course.final, observed.Undone))
-	case d.Spec.Paused || replicasChanged:
-		next = scale(d, sets, distribute(d, sets))
-	case d.recreate && (sets.new != nil || sets.oldPodsMayRun()):
-		next = scale(d, sets, replaceAll(d, sets))
-	case sets.new != nil:
-		next = scale(d, sets, rollingUpdate(d, sets, observed.Undone))
+	case sets.new != nil, d.Spec.Paused, replicasChanged, d.recreate && sets.oldPodsMayRun():
+		next = scale(d, sets, nextSizes(d, sets, course, observed.Undone))
+		if refusals.MayHideWork(next, observed.Undone) {
+			next = scale(d, sets, nextSizes(d, sets, course, nil))
+		}
 	case !plan.NamespaceTerminating(refused):
 		if refused.Refusal == nil { // the next plan reports the new ReplicaSet
 			status = *d.Status.DeepCopy()
@@ -95,4 +93,18 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 		handwritten.Unowned(d.owner, observed.ReplicaSets),
 		handwritten.Report(d.owner, sets.all(), whyStatusIsIgnored),
 	), status}, nil
+}
+
+// nextSizes returns the next sizes of the ReplicaSets that exist. A ReplicaSet that the API server
+// refused to change lets the others go first.
+func nextSizes(d deployment, sets replicaSets, c course, undone []plan.Undone) sizes {
+	switch {
+	case c.final != nil:
+		return converge(d, sets, c.final, undone)
+	case d.Spec.Paused || replicasHaveChanged(d, sets, undone):
+		return distribute(d, sets)
+	case d.recreate:
+		return replaceAll(d, sets)
+	}
+	return rollingUpdate(d, sets, undone)
 }

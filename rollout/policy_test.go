@@ -124,6 +124,21 @@ func TestPartition(t *testing.T) {
 	})
 }
 
+// A policy lets other ReplicaSets go first after a refused scale-up, and then tries it again.
+func TestRefusedScaleUp(t *testing.T) {
+	canary := set("v2 1/1/1", func(rs *appsv1.ReplicaSet) {
+		rs.Annotations["kubeplan.io/rollout"] = `{"revision":2,"stable":"web-v1"}`
+	})
+	refused := plan.Undone{Action: plan.Update{Before: canary, After: canary}, Refusal: &metav1.Status{Code: 403}}
+	for stable, want := range map[string]string{"v1 7/7/7": "v1 7->8", "v1 9/9/9": "v1 9->8", "v1 8/8/8": "v2 1->2"} {
+		observed := rollout.Observed{Now: now, ReplicaSets: sets(set(stable), canary), Undone: []plan.Undone{refused}}
+		result, err := rollout.Plan(web(10), observed, rollout.Policy{Partition: intstr.FromInt32(8)})
+		if got := summary(result.Actions); err != nil || got != want {
+			t.Errorf("beside %s: got %q, %v, want %q", stable, got, err, want)
+		}
+	}
+}
+
 // One pod in ten gets the new image, however often the Deployment is scaled.
 func TestCanary(t *testing.T) {
 	c := updated(t, 1, web(10), rollout.Policy{Partition: intstr.FromString("90%")})

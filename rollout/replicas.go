@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"math"
-	"slices"
 	"sort"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -29,18 +28,13 @@ func replaceAll(d deployment, sets replicaSets) sizes {
 
 // rollingUpdate returns the next sizes of a rolling update: the new ReplicaSet grows if there is
 // room for it, otherwise the old ReplicaSets shrink. If the new ReplicaSet has more than D pods, it
-// shrinks first, unless the API server refuses that and an old ReplicaSet can shrink instead.
+// shrinks first, unless the API server refuses that.
 func rollingUpdate(d deployment, sets replicaSets, undone []plan.Undone) sizes {
 	size, current := fullSize(d, sets, sets.new), replicas(sets.new)
 	if size > current || size < current && !plan.IsRefused(sets.new, undone) {
 		return sizes{sets.new: size}
 	}
-	next := scaleDownOld(d, sets, undone)
-	shrinks := func(rs *appsv1.ReplicaSet) bool { return next[rs] < replicas(rs) }
-	if size < current && !slices.ContainsFunc(sets.old, shrinks) {
-		return sizes{sets.new: size} // after an empty plan, no host would try again
-	}
-	return next
+	return scaleDownOld(d, sets, undone)
 }
 
 // fullSize is the size that a ReplicaSet gets if it should have all D pods. The size is smaller

@@ -375,6 +375,9 @@ func TestRefusals(t *testing.T) {
 		{"an orphan that cannot be adopted", web(3), set("v2 3/3/3", orphan), nil, "create 3"},
 		{"it is tried again when nothing else is to be done", web(3), set("v1 3/3/3", orphan), sets(set("v2 3/3/3")), "adopt v1"},
 		{"a refused scale-down is tried again when no old pod is left", web(1), set("v2 2/2/2", scaledFor("2", "3")), nil, "v2 2->1"},
+		{"and when the new ReplicaSet has D pods, but more than its share", web(5, limits(2, 1)),
+			set("v2 5/0/0", scaledFor("10", "12")), sets(set("v1 4/4/4", scaledFor("5", "7"))), "v2 5->3"},
+		{"a refused annotation is tried again", web(3), set("v2 3/3/3", scaledFor("2", "3")), nil, "annotate v2"},
 		{"an old ReplicaSet that cannot be scaled", web(4), set("v0 2/2/2"), sets(set("v1 2/2/2"), set("v2 1/1/1")), "v1 2->0"},
 		{"an old ReplicaSet that cannot record a change of spec.replicas", web(4), set("v0 2/2/2", scaledFor("3", "4")), sets(set("v1 2/2/2"), set("v2 1/1/1")), "annotate v0, v1 2->0"},
 	} {

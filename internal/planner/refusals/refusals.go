@@ -1,7 +1,18 @@
 // Package refusals distinguishes permanent errors of the API server from temporary errors.
 package refusals
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// MayHideWork reports whether a plan may be empty only because of undone actions. The planner then
+// plans again without them: after an empty plan, a host forgets these actions and sets no timer. A
+// namespace that is being deleted never accepts objects again, so nothing is left to try there.
+func MayHideWork(result plan.Result, undone []plan.Undone) bool {
+	return len(undone) > 0 && result.Empty() && !plan.NamespaceTerminating(undone...)
+}
 
 // IsRetried reports whether a planner should repeat an update or a deletion after this answer, and
 // must not take the answer as a refusal. An internal error counts as a refusal: a failing webhook
