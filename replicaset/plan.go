@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -69,10 +70,15 @@ func Plan(replicaSet *appsv1.ReplicaSet, observed Observed, policy Policy) (Resu
 			owners.AdoptAndRelease(rs.owner, found.orphans, found.released),
 		)
 	}
-	return Result{plan.Assemble(
+	result := plan.Assemble(
 		next,
 		updateStatus(rs, status),
 		waits(rs, found, observed.Undone),
 		handwritten.Pods(rs.owner, observed.Pods, rs.Spec.MinReadySeconds),
-	), status}, nil
+	)
+	if refusals.MayHideWork(result, observed.Undone) { // such as the end of ReplicaFailure
+		observed.Undone = nil
+		return Plan(replicaSet, observed, policy)
+	}
+	return Result{result, status}, nil
 }

@@ -255,11 +255,11 @@ func TestStatus(t *testing.T) {
 			name: "ready is available at once without minReadySeconds, even if it is not known since when", rs: web(1), pods: pods(pod("a", condition(corev1.ConditionTrue, zero))),
 			want: appsv1.ReplicaSetStatus{Replicas: 1, FullyLabeledReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1, TerminatingReplicas: count(0), ObservedGeneration: 1},
 		},
-		{name: "a refused creation", rs: web(0), undone: []plan.Undone{failedCreate},
+		{name: "a refused creation", rs: web(1), undone: []plan.Undone{failedCreate},
 			want: appsv1.ReplicaSetStatus{ObservedGeneration: 1, TerminatingReplicas: count(0), Conditions: []appsv1.ReplicaSetCondition{failure("FailedCreate", "denied", now)}}},
 		{name: "a refused deletion", rs: web(0), pods: pods(pod("a", unready)), undone: []plan.Undone{failedDelete},
 			want: appsv1.ReplicaSetStatus{Replicas: 1, FullyLabeledReplicas: 1, ObservedGeneration: 1, TerminatingReplicas: count(0), Conditions: []appsv1.ReplicaSetCondition{failure("FailedDelete", "unable to delete pods: denied", now)}}},
-		{name: "a failure that is told already", rs: web(0, func(rs *appsv1.ReplicaSet) { rs.Status.Conditions = []appsv1.ReplicaSetCondition{old} }), undone: []plan.Undone{failedCreate},
+		{name: "a failure that is told already", rs: web(1, func(rs *appsv1.ReplicaSet) { rs.Status.Conditions = []appsv1.ReplicaSetCondition{old} }), undone: []plan.Undone{failedCreate},
 			want: appsv1.ReplicaSetStatus{ObservedGeneration: 1, TerminatingReplicas: count(0), Conditions: []appsv1.ReplicaSetCondition{old}}},
 		{name: "a failure that is over; conditions of others stay",
 			rs:   web(0, func(rs *appsv1.ReplicaSet) { rs.Status.Conditions = []appsv1.ReplicaSetCondition{old, {Type: "Other"}} }),
@@ -293,6 +293,22 @@ func TestStatus(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The host still knows of a refused pod that is no longer needed. After an empty plan it would not
+// plan again, and the condition would stay.
+func TestFailureEnds(t *testing.T) {
+	observed := replicaset.Observed{Undone: []plan.Undone{
+		{Action: plan.Create{Object: pod("x")}, Refusal: &metav1.Status{Message: "denied"}},
+	}}
+	rs := web(0)
+	rs.Status = mustPlan(t, web(1), observed, replicaset.Policy{}).Status
+	if len(rs.Status.Conditions) != 1 {
+		t.Fatalf("the refusal is not reported: %v", rs.Status)
+	}
+	if result := mustPlan(t, rs, observed, replicaset.Policy{}); result.Empty() || len(result.Status.Conditions) > 0 {
+		t.Errorf("the condition stays: %v", result.Status.Conditions)
 	}
 }
 
