@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -73,7 +74,7 @@ func Plan(job *batchv1.Job, observed Observed, policy Policy) (Result, error) {
 	if next.Empty() && !s.end.isDecided() {
 		next = plan.Assemble(next, adopt(j, found.orphans)) // only refused ones are left here
 	}
-	return Result{plan.Assemble(
+	result := plan.Assemble(
 		next,
 		updateStatus(j, status),
 		untrackCounted(s, countable, observed.Undone),
@@ -82,7 +83,12 @@ func Plan(job *batchv1.Job, observed Observed, policy Policy) (Result, error) {
 		waits(s, observed),
 		handwritten.Unowned(j.owner, observed.Pods),
 		reportUncountable(s),
-	), status}, nil
+	)
+	if refusals.MayHideWork(result, observed.Undone) { // such as an adoption after the end is decided
+		observed.Undone = nil
+		return Plan(job, observed, policy)
+	}
+	return Result{result, status}, nil
 }
 
 // state is a Job with its pods, its progress, and how it ends.

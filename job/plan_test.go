@@ -19,6 +19,7 @@ func TestPlan(t *testing.T) {
 	conflict := plan.Undone{Action: plan.Update{Before: pod("a"), After: pod("a", withoutFinalizer)}}
 	refusedCreation := plan.Undone{Action: plan.Create{Object: pod("train-0-12345", at(0))}, Refusal: denied}
 	announcedFailure, announcedSuccess := has(batchv1.JobFailureTarget), has(batchv1.JobSuccessCriteriaMet)
+	lastPod := []*corev1.Pod{pod("b", terminating, withoutFinalizer)}
 	for _, tt := range []struct {
 		name   string
 		job    *batchv1.Job
@@ -113,6 +114,11 @@ func TestPlan(t *testing.T) {
 			want: []string{create}},
 		{name: "the adoption is tried again when there is nothing else to do", job: train(desires(1, 1)), pods: []*corev1.Pod{pod("a", orphan), pod("b")},
 			undone: []plan.Undone{refusedAdoption}, want: []string{adopt("a")}},
+		{name: "also while the Job waits for its end", undone: []plan.Undone{refusedAdoption},
+			job: train(announcedFailure, func(j *batchv1.Job) {
+				j.Status = mustPlan(t, j, job.Observed{Pods: lastPod}, job.Policy{}).Status
+			}),
+			pods: append(lastPod, pod("a", orphan)), want: []string{adopt("a")}},
 		{name: "other orphans are adopted", job: train(desires(1, 1)), pods: []*corev1.Pod{pod("a", orphan), pod("b", orphan)}, undone: []plan.Undone{refusedAdoption},
 			want: []string{adopt("b")}},
 		{name: "a pod that cannot be removed comes last", job: train(suspended), pods: []*corev1.Pod{pod("a"), pod("b")}, undone: []plan.Undone{refusedRemoval},
