@@ -33,15 +33,23 @@ func calculateStatus(set statefulSet, found observedPods, history revisionHistor
 	if isComplete {
 		status.CurrentRevision, status.CurrentReplicas = status.UpdateRevision, status.UpdatedReplicas
 	}
-	isReported := slices.ContainsFunc(status.Conditions, isProgressing)
-	switch {
-	case set.strategy != recreate:
-	case runsOldPods(found, history):
-		setCondition(&status, progressing, now, corev1.ConditionTrue, "RecreateInProgress", "Deleting old revision pods")
-	case isComplete && (isUpdating || isReported):
-		setCondition(&status, progressing, now, corev1.ConditionFalse, "RecreateCompleted", "All pods recreated successfully")
-	case isUpdating:
-		setCondition(&status, progressing, now, corev1.ConditionTrue, "RecreateInProgress", "Waiting for new-revision pods to be created")
+	if set.strategy != recreate {
+		return status
+	}
+	report := func(value corev1.ConditionStatus, reason, message string) {
+		setCondition(&status, progressing, now, value, reason, message)
+	}
+	if runsOldPods(found, history) {
+		report(corev1.ConditionTrue, "RecreateInProgress", "Deleting old revision pods")
+		return status
+	}
+	// An update can begin and end in one plan, for example without pods. It then passes through both
+	// values, as in Kubernetes, so lastTransitionTime says when the last update ended.
+	if isUpdating {
+		report(corev1.ConditionTrue, "RecreateInProgress", "Waiting for new-revision pods to be created")
+	}
+	if isComplete && slices.ContainsFunc(status.Conditions, isProgressing) {
+		report(corev1.ConditionFalse, "RecreateCompleted", "All pods recreated successfully")
 	}
 	return status
 }

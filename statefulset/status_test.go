@@ -69,8 +69,8 @@ func TestStatusIsWrittenOnlyForAReason(t *testing.T) {
 	}
 }
 
-// The condition Progressing tells how far the strategy Recreate is. Its time changes with its
-// status only.
+// The condition Progressing tells how far the strategy Recreate is. Its time changes when an update
+// begins or ends.
 func TestProgressing(t *testing.T) {
 	c := updated(1, recreate).pod(0)
 	expectCondition := func(want string) {
@@ -91,6 +91,12 @@ func TestProgressing(t *testing.T) {
 	c.Pods = nil
 	c.pod(0, c.runs("app:2"))
 	expectCondition("Progressing False RecreateCompleted All pods recreated successfully after 4m0s")
+	expectCondition("Progressing False RecreateCompleted All pods recreated successfully after 4m0s")
+
+	completed := c.sts.Status.Conditions
+	c = updated(0, recreate) // this update begins and ends in one plan
+	c.Now, c.sts.Status.Conditions = now.Add(time.Hour), completed
+	expectCondition("Progressing False RecreateCompleted All pods recreated successfully after 1h1m0s")
 
 	c = web(1, recreate).pod(0)
 	expectCondition("") // a StatefulSet that was never updated has no such condition

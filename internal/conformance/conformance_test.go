@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 const defaultSnapshots = 300
@@ -27,10 +29,24 @@ func TestDeployment(t *testing.T)          { conform(t, kinds[4]) }
 func TestStatefulSet(t *testing.T)         { conform(t, kinds[5]) }
 func TestParallelStatefulSet(t *testing.T) { conform(t, kinds[6]) }
 
+// The files in testdata have snapshots that few seeds draw. Both sides must do the same with them.
+func TestRareSnapshots(t *testing.T) {
+	rows, err := readRows("testdata")
+	if err != nil || len(rows) == 0 {
+		t.Fatalf("found %d snapshots (%v)", len(rows), err)
+	}
+	for _, r := range rows {
+		i := slices.IndexFunc(kinds, func(k kind) bool { return k.name == plan.KindOf(r.snapshot.Workload).Kind })
+		if _, _, report := kinds[i].check(t, r.snapshot, nil); report != "" {
+			t.Errorf("%s: %s\n%s", r.file, r.Title, report)
+		}
+	}
+}
+
 // conform compares both sides on random snapshots. Each difference needs a row that explains it.
 // Differences that are alike are told once, with the smallest snapshot.
 func conform(t *testing.T, k kind) {
-	rows, err := readRows()
+	rows, err := readRows("deviations")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -49,9 +49,9 @@ type row struct {
 	snapshot snapshot
 }
 
-// readRows reads the deviations of all kinds.
-func readRows() ([]*row, error) {
-	files, err := filepath.Glob("deviations/*.yaml")
+// readRows reads the files of a folder.
+func readRows(folder string) ([]*row, error) {
+	files, err := filepath.Glob(folder + "/*.yaml")
 	if err != nil {
 		return nil, err
 	}

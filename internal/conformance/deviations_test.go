@@ -19,7 +19,7 @@ var update = flag.Bool("update", false, "write the differences into the files of
 func TestDeviations(t *testing.T) {
 	var text strings.Builder
 	text.WriteString(introduction)
-	rows, err := readRows()
+	rows, err := readRows("deviations")
 	if err != nil {
 		t.Fatal(err)
 	}
