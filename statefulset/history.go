@@ -130,15 +130,10 @@ func cleanUpHistory(set statefulSet, found observedPods, history revisionHistory
 	if limit < 0 {
 		return plan.Result{} // Kubernetes accepts a negative limit and keeps all revisions
 	}
-	isLive := map[string]bool{set.Status.CurrentRevision: true}
+	isLive := maps.Clone(found.revisions)
+	isLive[set.Status.CurrentRevision] = true
 	if history.update != nil {
 		isLive[history.update.Name] = true
-	}
-	for _, pod := range slices.Concat(found.replicas, found.surplus) {
-		isLive[pod.revision] = true
-	}
-	for _, pod := range found.orphans {
-		isLive[revisionOf(pod)] = true
 	}
 	old := slices.DeleteFunc(slices.Clone(history.All), func(r *appsv1.ControllerRevision) bool { return isLive[r.Name] || r.DeletionTimestamp != nil })
 	var deletes []plan.Action

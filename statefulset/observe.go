@@ -22,6 +22,8 @@ type observedPods struct {
 	nameConflicts map[int]*corev1.Pod // pods by ordinal that have the name of a pod of the StatefulSet, and are not its own
 
 	claims map[string]*corev1.PersistentVolumeClaim // by name
+	// revisions are the names of the revisions that orphans and members use, with any ordinal.
+	revisions map[string]bool
 
 	// firstUnavailable is the first ordinal in range without an available pod. It is the end of the
 	// range if there is none.
@@ -47,6 +49,7 @@ func observe(set statefulSet, observed Observed) observedPods {
 	found := observedPods{
 		nameConflicts: map[int]*corev1.Pod{},
 		claims:        make(map[string]*corev1.PersistentVolumeClaim, len(observed.Claims)),
+		revisions:     map[string]bool{},
 	}
 	for _, pod := range observed.Pods {
 		ordinal, isNamed := set.ordinalOf(pod.Name)
@@ -60,6 +63,7 @@ func observe(set statefulSet, observed Observed) observedPods {
 			found.released = append(found.released, pod)
 		case relation == owners.Orphan && isNamed:
 			found.orphans = append(found.orphans, pod)
+			found.revisions[revisionOf(pod)] = true
 		}
 		if isNamed && pod.Namespace == set.Namespace {
 			found.nameConflicts[ordinal] = pod
@@ -88,6 +92,7 @@ func observe(set statefulSet, observed Observed) observedPods {
 func (found *observedPods) addMember(set statefulSet, pod *corev1.Pod, ordinal int, now time.Time) {
 	ready := pod.Status.Phase == corev1.PodRunning && pods.IsReady(pod)
 	m := member{pod, ordinal, revisionOf(pod), ready, ready && pods.IsAvailable(pod, set.Spec.MinReadySeconds, now)}
+	found.revisions[m.revision] = true
 	switch {
 	case ordinal == tooLarge:
 		return
