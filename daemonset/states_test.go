@@ -29,6 +29,11 @@ var scopes = []plannertest.Search{
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
 	}},
+	{Name: "DaemonSet with refused writes", States: 2384, Scope: plantest.Scope{
+		Subject: plantest.DaemonSets(),
+		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+	}},
 	{Name: "DaemonSet with a node that is down", States: 5290, Scope: onDownNode},
 }
 

@@ -19,6 +19,11 @@ var scopes = []plannertest.Search{
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
 		Budget:  plantest.Budget{Faults: 2, Edits: 2},
 	}},
+	{Name: "Job with refused writes", States: 4563, Scope: plantest.Scope{
+		Subject: plantest.Jobs(),
+		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+	}},
 	{Name: "Job with old views", States: 26252, Scope: plantest.Scope{
 		Subject: plantest.Jobs(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer},

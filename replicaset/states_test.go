@@ -35,6 +35,11 @@ var scopes = []plannertest.Search{
 		Budget:  plantest.Budget{Faults: 2, Lags: 1},
 		Always:  neverMorePods,
 	}},
+	{Name: "ReplicaSet with refused writes", States: 1660, Scope: plantest.Scope{
+		Subject: plantest.ReplicaSets(),
+		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+	}},
 	{Name: "ReplicaSet that spreads its pods", States: 853, Scope: scaledDown(replicaset.Spread)},
 	{Name: "ReplicaSet that empties nodes", States: 849, Scope: scaledDown(replicaset.EmptyNodes)},
 }

@@ -48,6 +48,7 @@ var scopes = []plannertest.Search{
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2},
 	}},
+	{Name: "Deployment with a refused write", States: 26973, Scope: withRefusal},
 	{Name: "Deployment on full nodes", States: 10424, Scope: onFullNodes},
 	{Name: "Deployment with a partition whose terminating pods count", States: 13518, Scope: plantest.Scope{
 		Subject: plannertest.WithEdits(plantest.Deployments(), 0, 2),
@@ -75,6 +76,13 @@ var scopes = []plannertest.Search{
 			},
 		},
 	}},
+	{Name: "Deployment with a partition and a refused write", States: 10758, Scope: plantest.Scope{
+		Subject:   withRefusal.Subject,
+		Policy:    rollout.Policy{Partition: intstr.FromInt32(1)},
+		Faults:    withRefusal.Faults,
+		Budget:    withRefusal.Budget,
+		Sometimes: map[string]func(plantest.Snapshot) bool{"the rollout ends with an old pod": endsWithOldPod},
+	}},
 	{Name: "Deployment on a drained node", States: 1122, Scope: drained},
 	{Name: "Deployment whose rollout is aborted", States: 4485, Scope: aborted},
 }
@@ -89,6 +97,9 @@ func TestStatesFindMutants(t *testing.T) {
 		{Name: "a planner that shrinks old ReplicaSets as Kubernetes does",
 			Scope:  plannertest.ScopeOf(scopes, "Deployment edited twice"),
 			Mutate: plannertest.Plans(shrinkAsKubernetes)},
+		{Name: "a planner that gives up after a refusal",
+			Scope:  withRefusal,
+			Mutate: func(s *plantest.Scope) { s.Subject = plannertest.Mutated(s.Subject, plannertest.GivesUp) }},
 		{Name: "a planner that does not make room on full nodes",
 			Scope:  onFullNodes,
 			Mutate: func(s *plantest.Scope) { s.Policy = nil }},
@@ -96,6 +107,13 @@ func TestStatesFindMutants(t *testing.T) {
 			Scope:  drained,
 			Mutate: func(s *plantest.Scope) { s.Policy = nil }},
 	})
+}
+
+// withRefusal is a Deployment that is scaled during an update. The API server refuses one write.
+var withRefusal = plantest.Scope{
+	Subject: plantest.Strict(webOf(2, update("web:2"), scaleTo(1), scaleTo(3))),
+	Faults:  []plantest.Fault{plantest.Refuse},
+	Budget:  plantest.Budget{Faults: 1, Edits: 2},
 }
 
 // onFullNodes is a Deployment whose pods use a port of their node: a new pod finds no node as long

@@ -26,6 +26,11 @@ var scopes = []plannertest.Search{
 		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
 		Budget:  plantest.Budget{Edits: 3, Lags: 1},
 	}},
+	{Name: "StatefulSet in Parallel with refused writes", States: 3089, Scope: plantest.Scope{
+		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
+		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+	}},
 	{Name: "StatefulSet in Parallel with two faults", States: 26974, Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},

@@ -120,6 +120,7 @@ var commonMutants = []Mutant{
 			r.Actions = []plan.Action{statuses[0]}
 		}
 	})},
+	{"gives up after a refusal", "a refusal delays nothing else", GivesUp},
 	{"takes invalid input for nothing to do", "invalid input is a field error", func(healthy Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
 		result, _ := healthy(w, observed)
 		return result, nil

@@ -115,6 +115,21 @@ func Silently(isLeftOut func(plan.Action) bool) Mistake {
 	})
 }
 
+// GivesUp is a mutant whose plan is empty if only refused actions are left.
+func GivesUp(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+	result, err := healthy(workload, observed)
+	rest := result.Result
+	rest.Actions = slices.DeleteFunc(slices.Clone(rest.Actions), func(a plan.Action) bool {
+		return slices.ContainsFunc(observed.Undone, func(u plan.Undone) bool {
+			return u.Refusal != nil && u.Action.Target() == a.Target()
+		})
+	})
+	if rest.Empty() {
+		result.Result = rest
+	}
+	return result, err
+}
+
 // Observing makes a mutant that observes other objects than there are.
 func Observing(change func(obj, workload plan.Object)) Mistake {
 	return func(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {

@@ -386,6 +386,7 @@ func verb(a plan.Action) string {
 func (w *scope) take(at state, h int, kind workloads.Kind, workload plan.Ref, fateOf func(int) fate) (state, *turn, host.Round, error) {
 	known := at.hosts[h]
 	t := &turn{view: view{at.server, known.stopped}, kind: kind, workload: workload, now: w.snapshot(at)}
+	t.retries = w.Retries
 	missesOthers := false
 	for _, view := range known.stopped {
 		missesOthers = missesOthers || view.missesOthers

@@ -90,6 +90,7 @@ func (s Subject) draw(t *rapid.T) Snapshot {
 // turn has a host plan and carry the plan out.
 func (s Subject) turn(t *rapid.T, at Snapshot, w *host.Workload, fate func(plan.Action) fate) *turn {
 	turn := &turn{view: view{server: at.Server}, kind: s.Kind(at.Policy), workload: plan.RefTo(at.Workload), now: at, fate: fate}
+	turn.retries = s.Retries
 	if _, err := turn.run(w); err != nil {
 		t.Fatalf("%v\n%#v", err, at)
 	}

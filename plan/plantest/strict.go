@@ -22,6 +22,7 @@ import (
 //
 //   - Order says which pods go first, and that a plan goes as far as the bounds allow.
 //   - Formulas has more bounds. Histories and the model checker check them, too.
+//   - Retries says that a refused action is tried again.
 //   - Half of the drawn snapshots are in the middle of an update or a scale-down.
 //
 // Without Strict, histories and the model checker accept every order that keeps the bounds. Call
@@ -54,6 +55,7 @@ func Strict(s Subject) Subject {
 		panic(fmt.Sprintf("plantest: Strict needs the Subject of a built-in kind, and Start[0] is %T: "+
 			"for your own kind, set Subject.Order", workload))
 	}
+	s.Retries = true
 	draw := s.Draw
 	s.Draw = func(t *rapid.T) Snapshot {
 		at := draw(t)

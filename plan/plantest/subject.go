@@ -42,6 +42,10 @@ type Subject struct {
 	// the plans that follow an undone action or come from a stale cache: such a plan has another
 	// order for good reasons. Order may be nil. [Strict] sets it for the built-in kinds.
 	Order func(Snapshot, workloads.Result) error
+	// Retries makes all checks demand that undone actions never make a plan empty. After an empty
+	// plan, a host forgets these actions and sets no timer, so nothing would be tried again.
+	// [Strict] sets it for the built-in kinds.
+	Retries bool
 	// Goal returns an error that says how the workload or its status differs from the desired
 	// state. It returns nil if there is no difference.
 	Goal func(Snapshot) error

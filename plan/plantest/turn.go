@@ -72,6 +72,8 @@ type turn struct {
 	step func(before, after Snapshot) error
 	// check is asked about the plan, unless an earlier plan has left something undone. It may be nil.
 	check planCheck
+	// retries is Subject.Retries.
+	retries bool
 
 	result   workloads.Result
 	before   Snapshot // when the host planned
@@ -101,15 +103,35 @@ func (t *turn) run(w *host.Workload) (host.Round, error) {
 			server := t.view.of(kind)
 			return Snapshot{Workload: workload, Server: server}.List(kind)
 		}
+		observed := workloads.Observed{Now: t.now.Now, List: list, Undone: undone, Memory: memory}
 		var err error
-		t.result, err = t.kind.Plan(workload, workloads.Observed{Now: t.now.Now, List: list, Undone: undone, Memory: memory})
-		if err == nil && t.check != nil && len(undone) == 0 {
+		t.result, err = t.kind.Plan(workload, observed)
+		switch {
+		case err != nil:
+		case len(undone) == 0 && t.check != nil:
 			t.broken = t.check(t.now, t.result)
+		case len(undone) > 0 && t.retries && t.result.Empty():
+			t.broken = t.checkNothingIsLeft(workload, observed)
 		}
 		return t.result.Result, t.result.Memory, err
 	})
 	t.now = t.now.refresh()
 	return round, errors.Join(err, t.broken)
+}
+
+// checkNothingIsLeft follows an empty plan. The host now forgets what was undone, and nothing makes
+// it plan again. The hosts of the tests do plan again, and would hide the work that is left.
+func (t *turn) checkNothingIsLeft(workload plan.Object, observed workloads.Observed) error {
+	if plan.NamespaceTerminating(observed.Undone...) {
+		return nil // this refusal never ends
+	}
+	last := observed.Undone[len(observed.Undone)-1].Action
+	observed.Undone, observed.Memory = nil, t.result.Memory
+	left, err := t.kind.Plan(workload, observed)
+	if err != nil || left.Empty() {
+		return err
+	}
+	return fmt.Errorf("the plan is empty after %q was not done, so no host goes on with\n%s", last, text(left))
 }
 
 // Send is the part of the API server.
