@@ -24,7 +24,8 @@ func (s server) onStored(update plan.Update) plan.Update {
 	return update
 }
 
-// patch applies the difference between two objects to a third one.
+// patch applies the difference between two objects to a third one. The three-way merge of
+// "kubectl apply" would not do: it also writes the fields that before and after have in common.
 func patch(stored, before, after plan.Object) (plan.Object, error) {
 	var data [3][]byte
 	for i, obj := range []plan.Object{stored, before, after} {
