@@ -1,6 +1,7 @@
 package rollout_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -138,5 +139,20 @@ func TestStrictMutants(t *testing.T) {
 			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
 				delete(rs.Annotations, "deployment.kubernetes.io/desired-replicas")
 			})},
+		{Name: "starts new pods beside an old orphan", Rule: "every subset is safe", Mistake: ignoresRefusedOrphans},
 	})
+}
+
+// ignoresRefusedOrphans does not wait for the pods of a ReplicaSet that it could not adopt.
+func ignoresRefusedOrphans(
+	healthy plannertest.Planner, w plan.Object, observed workloads.Observed,
+) (workloads.Result, error) {
+	isRecreated := w.(*appsv1.Deployment).Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType
+	list := observed.List
+	observed.List = func(kind string) []plan.Object {
+		return slices.DeleteFunc(slices.Clone(list(kind)), func(obj plan.Object) bool {
+			return isRecreated && metav1.GetControllerOf(obj) == nil && plan.IsRefused(obj, observed.Undone)
+		})
+	}
+	return healthy(w, observed)
 }

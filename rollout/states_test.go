@@ -49,6 +49,7 @@ var scopes = []plannertest.Search{
 		Budget:  plantest.Budget{Faults: 1, Edits: 2},
 	}},
 	{Name: "Deployment with a refused write", States: 26973, Scope: withRefusal},
+	{Name: "Deployment with Recreate and an old orphan", States: 1702, Scope: besideOldOrphan},
 	{Name: "Deployment on full nodes", States: 10424, Scope: onFullNodes},
 	{Name: "Deployment with a partition whose terminating pods count", States: 13518, Scope: plantest.Scope{
 		Subject: plannertest.WithEdits(plantest.Deployments(), 0, 2),
@@ -100,6 +101,9 @@ func TestStatesFindMutants(t *testing.T) {
 		{Name: "a planner that gives up after a refusal",
 			Scope:  withRefusal,
 			Mutate: func(s *plantest.Scope) { s.Subject = plannertest.Mutated(s.Subject, plannertest.GivesUp) }},
+		{Name: "a planner that starts new pods beside an old orphan",
+			Scope:  besideOldOrphan,
+			Mutate: func(s *plantest.Scope) { s.Subject = plannertest.Mutated(s.Subject, ignoresRefusedOrphans) }},
 		{Name: "a planner that does not make room on full nodes",
 			Scope:  onFullNodes,
 			Mutate: func(s *plantest.Scope) { s.Policy = nil }},
@@ -114,6 +118,27 @@ var withRefusal = plantest.Scope{
 	Subject: plantest.Strict(webOf(2, update("web:2"), scaleTo(1), scaleTo(3))),
 	Faults:  []plantest.Fault{plantest.Refuse},
 	Budget:  plantest.Budget{Faults: 1, Edits: 2},
+}
+
+// besideOldOrphan is a Deployment with the strategy Recreate that finds the ReplicaSet of its
+// predecessor. Only after a refused adoption does a plan scale anything beside that orphan.
+var besideOldOrphan = plantest.Scope{
+	Subject: func() plantest.Subject {
+		subject := withRecreate(webOf(1))
+		template := subject.Start[0].(*appsv1.Deployment).Spec.Template.DeepCopy()
+		template.Labels["pod-template-hash"], template.Spec.Containers[0].Image = "old", "web:0"
+		subject.Start = append(subject.Start, &appsv1.ReplicaSet{
+			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "web-old", Labels: template.Labels},
+			Spec: appsv1.ReplicaSetSpec{
+				Replicas: new(int32(1)),
+				Selector: &metav1.LabelSelector{MatchLabels: template.Labels},
+				Template: *template,
+			},
+		})
+		return subject
+	}(),
+	Faults: []plantest.Fault{plantest.Refuse, plantest.Crash},
+	Budget: plantest.Budget{Faults: 2},
 }
 
 // onFullNodes is a Deployment whose pods use a port of their node: a new pod finds no node as long

@@ -179,6 +179,12 @@ func TestStrictMutants(t *testing.T) {
 					delete(pod.Labels, "role")
 				}
 			})},
+		{Name: "takes an old orphan for an updated pod", Rule: "formulas hold",
+			Mistake: plannertest.Seeing(func(pod *corev1.Pod, w plan.Object) {
+				if len(pod.OwnerReferences) == 0 && pod.Labels != nil {
+					pod.Labels[appsv1.StatefulSetRevisionLabel] = w.(*appsv1.StatefulSet).Status.UpdateRevision
+				}
+			})},
 		{Name: "deletes no pod", Rule: order,
 			Mistake: plannertest.Silently(func(a plan.Action) bool { _, deletes := a.(plan.Delete); return deletes })},
 	})

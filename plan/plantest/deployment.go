@@ -386,6 +386,7 @@ func replacementStep(before, after Snapshot) error {
 		had += m.replicas
 		if m.isOrphan && wasRefused(before.Undone, m) {
 			most += m.replicas + int(m.Status.Replicas)
+			continue // its terminating pods do not count either
 		}
 		if m.Status.ObservedGeneration < m.Generation {
 			most = 0 // it is unknown how many pods will terminate

@@ -26,6 +26,9 @@ const (
 func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 	d := at.Workload.(*appsv1.Deployment)
 	d.Spec.Replicas = new(Pick[int32](t, "replicas", 4, 2, 3, 7, 10, 1, 0))
+	if Rarely(t, "Recreate", 6) {
+		d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}
+	}
 	sizes := rapid.SliceOfN(rapid.SampledFrom([]int32{2, 1, 3, 4, 0, 5}), 1, 3).Draw(t, "sizes")
 	scaledFor := Pick(t, "scaled for", *d.Spec.Replicas, 6)
 	total := int32(0)
@@ -57,6 +60,9 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 			TerminatingReplicas: new(Pick[int32](t, "terminating", 0, 0, 1)),
 		}
 		others = append(others, rs)
+		if ready > 0 && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType { // its bound counts pods
+			others = append(others, podIn(available, rs.Name+"-0", "node-1", rs, rs.Spec.Template))
+		}
 	}
 	policy := rollout.Policy{PodReplacementPolicy: Pick(t, "podReplacementPolicy", "", "", rollout.TerminationComplete)}
 	return NewSnapshot(policy, d, others...)

@@ -315,7 +315,7 @@ type statefulSetPods struct {
 	policy         statefulset.Policy
 	start, end     int
 	pods           map[int]*corev1.Pod // controlled and selected, by ordinal
-	orphans        int
+	orphans        []*corev1.Pod
 	toRelease      int
 	nameConflicts  int
 	available      int // in range
@@ -361,7 +361,7 @@ func countStatefulSetPods(s Snapshot) statefulSetPods {
 		case controlled && !terminating:
 			count.toRelease++
 		case orphan && selected && isNamed && !terminating:
-			count.orphans++
+			count.orphans = append(count.orphans, pod)
 		}
 		if isNamed && count.inRange(ordinal) {
 			count.nameConflicts++
@@ -643,8 +643,9 @@ func statefulSetGoal(s Snapshot) error {
 	switch {
 	case count.sts.DeletionTimestamp != nil:
 		return errors.New("the StatefulSet is being deleted")
-	case count.orphans+count.toRelease+count.nameConflicts > 0:
-		return fmt.Errorf("%d pods are to be adopted, %d to be released, %d have a name that is needed", count.orphans, count.toRelease, count.nameConflicts)
+	case len(count.orphans)+count.toRelease+count.nameConflicts > 0:
+		return fmt.Errorf("%d pods are to be adopted, %d to be released, %d have a name that is needed",
+			len(count.orphans), count.toRelease, count.nameConflicts)
 	case count.waitsForHeldPod() && (count.available == count.end-count.start || count.isRecreating()):
 		return count.compareStatus(count.sts.Status)
 	case count.available < count.end-count.start:

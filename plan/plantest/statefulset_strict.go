@@ -39,7 +39,10 @@ func revisionOf(
 func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 	sts := at.Workload.(*appsv1.StatefulSet)
 	sts.Spec.Replicas = new(Pick[int32](t, "replicas", 3, 4, 2))
-	if rapid.Bool().Draw(t, "rolling") {
+	isRecreated := Rarely(t, "Recreate", 6)
+	if isRecreated {
+		sts.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{Type: "Recreate"}
+	} else if rapid.Bool().Draw(t, "rolling") {
 		sts.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{RollingUpdate: &appsv1.RollingUpdateStatefulSetStrategy{
 			Partition:      Pick(t, "partition", nil, nil, new(int32(1))),
 			MaxUnavailable: new(intstr.FromInt32(Pick[int32](t, "maxUnavailable", 2, 1, 3))),
@@ -62,6 +65,9 @@ func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 		state := available
 		if !isHealthy || !count.inRange(ordinal) {
 			state = Pick(t, "state", available, available, notReady, missing, justReady, pending, terminating, failed)
+		}
+		if isRecreated && rapid.Bool().Draw(t, "gone") {
+			state = missing
 		}
 		name, revision := fmt.Sprintf("web-%d", ordinal), Pick(t, "revision", "web-old", "web-old", "web-new")
 		pod := podIn(state, name, "node-1", sts, templates[revision])
@@ -125,6 +131,19 @@ func statefulSetBounds(s Snapshot, result workloads.Result) error {
 			return fmt.Errorf("pod %s is deleted before its turn", pod.Name)
 		}
 	}
+	return p.checkOldOrphans(createdBy[*corev1.Pod](result))
+}
+
+// checkOldOrphans: with Recreate, no pod is created beside an old pod that is still to be adopted.
+func (p statefulSetPlan) checkOldOrphans(created []*corev1.Pod) error {
+	if len(created) == 0 || p.sts.Spec.UpdateStrategy.Type != "Recreate" {
+		return nil
+	}
+	for _, orphan := range p.orphans {
+		if !p.isUpdated(orphan) {
+			return fmt.Errorf("pod %s is created, and the old orphan %s still exists", created[0].Name, orphan.Name)
+		}
+	}
 	return nil
 }
 
@@ -140,7 +159,7 @@ func statefulSetOrder(s Snapshot, result workloads.Result) error {
 		Namespace: p.sts.Namespace, Labels: map[string]string{appsv1.StatefulSetRevisionLabel: revision},
 	}})
 	updates := slices.ContainsFunc(result.Actions, func(a plan.Action) bool { _, is := a.(plan.Update); return is })
-	if !hasRevision || updates || p.sts.DeletionTimestamp != nil || p.nameConflicts+p.orphans > 0 {
+	if !hasRevision || updates || p.sts.DeletionTimestamp != nil || p.nameConflicts+len(p.orphans) > 0 {
 		return nil
 	}
 	return cmp.Or(p.checkCreations(), p.checkDeletions())

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/http"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,7 +25,8 @@ import (
 //   - Order says which pods go first, and that a plan goes as far as the bounds allow.
 //   - Formulas has more bounds. Histories and the model checker check them, too.
 //   - Retries says that a refused action is tried again.
-//   - Half of the drawn snapshots are in the middle of an update or a scale-down.
+//   - Half of the drawn snapshots are in the middle of an update or a scale-down. Some of these
+//     have orphans.
 //
 // Without Strict, histories and the model checker accept every order that keeps the bounds. Call
 // Strict before you change the rules of the Subject. If your wrapper changes the order on purpose,
@@ -63,11 +66,39 @@ func Strict(s Subject) Subject {
 			at.Workload = copyObject(at.Workload)
 			at.Workload.SetDeletionTimestamp(nil)
 			at.Workload.SetDeletionGracePeriodSeconds(nil)
-			return midway(t, at) // keeps the spec and the policy, and replaces the other objects
+			at = midway(t, at) // keeps the spec and the policy, and replaces the other objects
+			if Rarely(t, "orphans", 4) {
+				at = withOrphans(t, at)
+			}
 		}
 		return at
 	}
 	return s
+}
+
+// withOrphans takes most pods or ReplicaSets from the workload, as if a user had deleted it with
+// --cascade=orphan and created it again. A Deployment scales nothing beside an orphan until the API
+// server has refused the adoption, so it may get such refusals.
+func withOrphans(t *rapid.T, at Snapshot) Snapshot {
+	_, isDeployment := at.Workload.(*appsv1.Deployment)
+	isRefused := isDeployment && rapid.Bool().Draw(t, "adoption refused")
+	for _, adopted := range slices.Concat(at.List("Pod"), at.List("ReplicaSet")) {
+		if !isControlledBy(adopted, at.Workload) || Rarely(t, "adopted", 4) {
+			continue
+		}
+		orphan := copyObject(adopted)
+		orphan.SetOwnerReferences(nil)
+		if err := at.Server.Load(orphan); err != nil {
+			t.Fatal(err)
+		}
+		if isRefused {
+			at.Undone = append(at.Undone, plan.Undone{
+				Action:  plan.Update{Before: orphan, After: adopted},
+				Refusal: &metav1.Status{Code: http.StatusForbidden, Reason: metav1.StatusReasonForbidden},
+			})
+		}
+	}
+	return at
 }
 
 // planCheck is the type of Subject.Formulas and Subject.Order.
