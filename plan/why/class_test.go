@@ -98,6 +98,9 @@ func brokenRules(cluster *snapshot.Cluster, answer Answer) (problems []string) {
 		if slices.Contains(remedy.Command, "") {
 			problems = append(problems, "a command has an empty word: "+remedy.String())
 		}
+		if remedy.Changes == slices.Contains([]string{"describe", "events", "get", "logs"}, verbOf(remedy)) {
+			problems = append(problems, "a command is wrong about whether it changes the cluster: "+remedy.String())
+		}
 		for _, word := range remedy.Command {
 			resource, name, _ := strings.Cut(word, "/")
 			kind, isWorkload := workloads.Find(resource)
@@ -113,6 +116,13 @@ func brokenRules(cluster *snapshot.Cluster, answer Answer) (problems []string) {
 		}
 	}
 	return problems
+}
+
+func verbOf(remedy Remedy) string {
+	if remedy.Command[1] == "-n" {
+		return remedy.Command[3]
+	}
+	return remedy.Command[1]
 }
 
 func withTime(c metav1.Condition) metav1.Condition {

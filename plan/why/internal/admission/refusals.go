@@ -30,7 +30,7 @@ import (
 var refusals = []subject.Row{
 	subject.On(reasons.QuotaExceeded, `exceeded quota: ([^,]+), requested: (.+), used: (.+), limited: (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
-			look := fix.Kubectl(p.Namespace, "describe resourcequota %s", match[1])
+			look := fix.Look(p.Namespace, "describe resourcequota %s", match[1])
 			what, quota := "ResourceQuota "+match[1], p.Ref("ResourceQuota", match[1])
 			if hasRoomBy(p, match[1], match[2], match[3]) {
 				return finding.Finding{
@@ -78,7 +78,7 @@ var refusals = []subject.Row{
 				Cause:   fmt.Sprintf("ResourceQuota %s requires %s", match[1], strings.Join(resources, ", ")),
 				Facts:   []string{"the setting is missing for " + words.Named("container", slices.Compact(containers))},
 				Culprit: p.Ref("ResourceQuota", match[1]),
-				Fixes: append([]fix.Command{fix.Kubectl(p.Namespace, "describe resourcequota %s", match[1])},
+				Fixes: append([]fix.Command{fix.Look(p.Namespace, "describe resourcequota %s", match[1])},
 					p.Correct("set these resources in each container, or create a LimitRange with defaults")...),
 			}
 		}),
@@ -90,10 +90,10 @@ var refusals = []subject.Row{
 				wants = "the pod has no " + match[7]
 			}
 			ranges := objects.OfType[*corev1.LimitRange](p.Cluster.List("LimitRange", p.Namespace))
-			name, help := "a LimitRange", []fix.Command{fix.Kubectl(p.Namespace, "describe limitranges")}
+			name, help := "a LimitRange", []fix.Command{fix.Look(p.Namespace, "describe limitranges")}
 			if len(ranges) == 1 {
 				name = "LimitRange " + ranges[0].Name
-				help = []fix.Command{fix.Kubectl(p.Namespace, "describe limitrange %s", ranges[0].Name)}
+				help = []fix.Command{fix.Look(p.Namespace, "describe limitrange %s", ranges[0].Name)}
 			}
 			bound := map[string]string{"minimum": "at least", "maximum": "at most"}[match[1]]
 			if match[3] == "PersistentVolumeClaim" {
@@ -118,7 +118,7 @@ var refusals = []subject.Row{
 				Cause: fmt.Sprintf("a LimitRange allows a %s limit of at most %s times the request, but %s",
 					strings.TrimPrefix(match[1], "["), match[3],
 					strings.Replace(match[4], "provided ratio", "the ratio", 1)),
-				Fixes: append([]fix.Command{fix.Kubectl(p.Namespace, "describe limitranges")},
+				Fixes: append([]fix.Command{fix.Look(p.Namespace, "describe limitranges")},
 					p.Correct("set requests and limits that the LimitRange allows, or change the LimitRange")...),
 			}
 		}),
@@ -131,7 +131,7 @@ var refusals = []subject.Row{
 					Reason: reasons.LimitRangeViolated,
 					Cause:  fmt.Sprintf("the pod requests %s of %s, more than %s", match[1], match[2], limit),
 					Facts:  []string{"a LimitRange sets that limit as a default"},
-					Fixes: append([]fix.Command{fix.Kubectl(p.Namespace, "describe limitranges")},
+					Fixes: append([]fix.Command{fix.Look(p.Namespace, "describe limitranges")},
 						p.Correct("set a limit that is at least as high as the request")...),
 				}
 			}
@@ -149,7 +149,7 @@ var refusals = []subject.Row{
 			length := len(p.Workload.GetName())
 			return finding.Finding{
 				Cause: fmt.Sprintf("the name of the workload is too long for the labels of its pods. The name has %d characters", length),
-				Fixes: []fix.Command{fix.Kubectl(named.Namespace, "get %s -o yaml", named).
+				Fixes: []fix.Command{fix.Look(named.Namespace, "get %s -o yaml", named).
 					With("save this manifest, and create the %s again with a name of at most %d characters",
 						named.Kind, 52-length+len(named.Name))},
 			}
@@ -160,7 +160,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("no ResourceQuota in namespace %s allows pods of the PriorityClass %s",
 					p.Namespace, p.Spec.PriorityClassName),
-				Fixes: append([]fix.Command{fix.Kubectl(p.Namespace, "describe resourcequota")},
+				Fixes: append([]fix.Command{fix.Look(p.Namespace, "describe resourcequota")},
 					p.Correct("set another priorityClassName")...),
 			}
 		}),
@@ -170,7 +170,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("SecurityContextConstraint %s does not allow the %s: %s",
 					match[1], match[2], words.Quoted(match[3])),
-				Fixes: append([]fix.Command{fix.Kubectl("", "get securitycontextconstraints")},
+				Fixes: append([]fix.Command{fix.Look("", "get securitycontextconstraints")},
 					p.Correct("remove "+match[2]+" from the pod template. OpenShift then assigns a valid value")...),
 			}
 		}),
@@ -179,7 +179,7 @@ var refusals = []subject.Row{
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
 				Cause: "no PodSecurityPolicy allows the pod, or the ServiceAccount of the pod is not allowed to use any policy",
-				Fixes: []fix.Command{fix.Kubectl("", "get podsecuritypolicies").
+				Fixes: []fix.Command{fix.Look("", "get podsecuritypolicies").
 					With("lists the policies. Bind a Role that lets the ServiceAccount of the pod use a policy")},
 			}
 		}),
@@ -191,7 +191,7 @@ var refusals = []subject.Row{
 			}
 			return finding.Finding{
 				Cause: "no SecurityContextConstraint allows the pod" + words.Saying(said),
-				Fixes: append([]fix.Command{fix.Kubectl("", "get securitycontextconstraints")},
+				Fixes: append([]fix.Command{fix.Look("", "get securitycontextconstraints")},
 					p.Correct("remove the settings that the message names, such as runAsUser. OpenShift assigns the user ID")...),
 			}
 		}),
@@ -230,7 +230,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("policy %s denies the %s: %s",
 					match[2], refusedKind(match[1]), words.Quoted(match[3])),
-				Fixes: append([]fix.Command{fix.Kubectl("", "describe validatingadmissionpolicy %s", match[2])},
+				Fixes: append([]fix.Command{fix.Look("", "describe validatingadmissionpolicy %s", match[2])},
 					p.Correct("change the manifest so that the policy accepts it")...),
 			}
 		}),
@@ -247,7 +247,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause:   fmt.Sprintf("ServiceAccount %s does not exist", match[1]),
 				Culprit: p.Ref("ServiceAccount", match[1]),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "create serviceaccount %s", match[1]).
+				Fixes: []fix.Command{fix.Change(p.Namespace, "create serviceaccount %s", match[1]).
 					With("if the name is wrong, correct serviceAccountName instead")},
 			}
 		}),
@@ -257,7 +257,7 @@ var refusals = []subject.Row{
 				Cause:   fmt.Sprintf("PriorityClass %s does not exist", match[1]),
 				Culprit: p.Ref("PriorityClass", match[1]),
 				Fixes: append([]fix.Command{
-					fix.Kubectl("", "get priorityclasses").With(fix.CreateOrRename, "PriorityClass"),
+					fix.Look("", "get priorityclasses").With(fix.CreateOrRename, "PriorityClass"),
 				}, p.Correct("")...),
 			}
 		}),
@@ -267,7 +267,7 @@ var refusals = []subject.Row{
 				Cause:   fmt.Sprintf("RuntimeClass %s does not exist", match[1]),
 				Culprit: p.Ref("RuntimeClass", match[1]),
 				Fixes: append([]fix.Command{
-					fix.Kubectl("", "get runtimeclasses").With(fix.CreateOrRename, "RuntimeClass"),
+					fix.Look("", "get runtimeclasses").With(fix.CreateOrRename, "RuntimeClass"),
 				}, p.Correct("")...),
 			}
 		}),
@@ -276,7 +276,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause:   fmt.Sprintf("namespace %s is terminating, and accepts no new pods", match[1]),
 				Culprit: p.Ref("Namespace", match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe namespace %s", match[1]).
+				Fixes: []fix.Command{fix.Look("", "describe namespace %s", match[1]).
 					With("the conditions show what the deletion waits for")},
 			}
 		}),
@@ -286,7 +286,7 @@ var refusals = []subject.Row{
 			return finding.Finding{
 				Cause: "the API server cannot create pods now" + words.Saying(match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get --raw /readyz?verbose").With("shows whether the API server is healthy"),
+					fix.Look("", "get --raw /readyz?verbose").With("shows whether the API server is healthy"),
 				},
 			}
 		}),

@@ -28,7 +28,7 @@ func configurationOf(p subject.Pod, webhook string) fix.Command {
 			"")) { // both have the same names
 			isIt := func(w admissionv1.MutatingWebhook) bool { return w.Name == webhook }
 			if slices.ContainsFunc(configuration.Webhooks, isIt) {
-				return fix.Kubectl("", "get %s %s -o yaml", strings.ToLower(kind), configuration.Name).
+				return fix.Look("", "get %s %s -o yaml", strings.ToLower(kind), configuration.Name).
 					With(fix.BypassWebhook)
 			}
 		}
@@ -38,7 +38,7 @@ func configurationOf(p subject.Pod, webhook string) fix.Command {
 
 // whyNoWebhook says why the service behind a webhook does not answer.
 func whyNoWebhook(p subject.Pod, webhook, service, namespace, problem string) finding.Finding {
-	look, late := fix.Kubectl(namespace, "get pods,endpointslices"), ""
+	look, late := fix.Look(namespace, "get pods,endpointslices"), ""
 	if strings.Contains(problem, "deadline exceeded") || strings.Contains(strings.ToLower(problem), "timeout") {
 		late = " in time"
 	}
@@ -56,7 +56,7 @@ func whyNoWebhook(p subject.Pod, webhook, service, namespace, problem string) fi
 			Cause: fmt.Sprintf("webhook %s has no valid certificate", webhook),
 			Facts: []string{needsWebhook},
 			Fixes: []fix.Command{
-				fix.Kubectl(namespace, "get secrets,pods").With("renew the certificate of Service %s", service),
+				fix.Look(namespace, "get secrets,pods").With("renew the certificate of Service %s", service),
 				configurationOf(p, webhook),
 			},
 		}

@@ -127,9 +127,9 @@ func WhyRunHangs(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding
 		Object: plan.RefTo(job),
 		Detail: "the Job has no activeDeadlineSeconds",
 		Fixes: []fix.Command{
-			fix.Kubectl(cj.Namespace, "logs %s", plan.RefTo(job)),
-			fix.Kubectl(cj.Namespace, "delete job %s", job.Name).With("this lets the next run start"),
-			fix.Kubectl(cj.Namespace, "edit %s", plan.RefTo(cj)).
+			fix.Look(cj.Namespace, "logs %s", plan.RefTo(job)),
+			fix.Change(cj.Namespace, "delete job %s", job.Name).With("this lets the next run start"),
+			fix.Edit(plan.RefTo(cj)).
 				With("set activeDeadlineSeconds in the jobTemplate"),
 		},
 	}
@@ -138,7 +138,7 @@ func WhyRunHangs(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding
 }
 
 func runNow(cj *batchv1.CronJob) fix.Command {
-	return fix.Kubectl(cj.Namespace, "create job --from=%s %s", "cronjob/"+cj.Name, cj.Name+"-now").
+	return fix.Change(cj.Namespace, "create job --from=%s %s", "cronjob/"+cj.Name, cj.Name+"-now").
 		With("this starts a run now")
 }
 
@@ -163,7 +163,7 @@ func WhyRunMissed(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Findin
 			Detail: "kube-controller-manager was slow or down at that time",
 			Fixes: []fix.Command{
 				runNow(cj),
-				fix.Kubectl(cj.Namespace, "edit %s", plan.RefTo(cj)).With("raise startingDeadlineSeconds"),
+				fix.Edit(plan.RefTo(cj)).With("raise startingDeadlineSeconds"),
 			},
 		}
 		if deadline := ptr.Deref(cj.Spec.StartingDeadlineSeconds, shortDeadline); deadline < shortDeadline {
@@ -182,7 +182,7 @@ func WhyRunMissed(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Findin
 		Reason: reasons.JobFailed,
 		Cause:  "the last run has not succeeded, and its Job is gone",
 		Detail: "no run has succeeded yet",
-		Fixes: []fix.Command{fix.Kubectl(cj.Namespace, "edit %s", plan.RefTo(cj)).
+		Fixes: []fix.Command{fix.Edit(plan.RefTo(cj)).
 			With("raise failedJobsHistoryLimit and ttlSecondsAfterFinished to keep the next failed Job")},
 	}
 	if !succeeded.IsZero() {
@@ -232,8 +232,7 @@ func WhyNoRun(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding {
 			Cause: fmt.Sprintf("the CronJob has missed more than 100 runs, so no run has started for %s",
 				words.Duration(cluster.Now().Sub(since.Time))),
 			Detail: words.Reported(event.Message),
-			Fixes: []fix.Command{fix.Kubectl(cj.Namespace, "patch %s -p %s",
-				plan.RefTo(cj), `{"spec":{"startingDeadlineSeconds":200}}`).
+			Fixes: []fix.Command{fix.ChangeSpec("patch", plan.RefTo(cj), "-p", `{"spec":{"startingDeadlineSeconds":200}}`).
 				With("the controller then counts only the runs that were missed in the last 200 seconds")},
 		}
 	}
@@ -242,7 +241,7 @@ func WhyNoRun(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding {
 		Cause: fmt.Sprintf("no run has started for %s, although a run is due. kube-controller-manager seems to be down",
 			words.Duration(cluster.Now().Sub(since.Time))),
 		Detail: "the schedule is " + cj.Spec.Schedule,
-		Fixes: []fix.Command{fix.Kubectl("kube-system", "get pods -l component=kube-controller-manager").
+		Fixes: []fix.Command{fix.Look("kube-system", "get pods -l component=kube-controller-manager").
 			With("check that kube-controller-manager is running")},
 	}
 }

@@ -30,7 +30,7 @@ func explainHold(w Workload, sts *appsv1.StatefulSet) *finding.Finding {
 			return cause.At(pod)
 		}
 	}
-	showLabels := fix.Kubectl(sts.Namespace, "get pod %s --show-labels", held.Name).
+	showLabels := fix.Look(sts.Namespace, "get pod %s --show-labels", held.Name).
 		With("the hold ends when these labels no longer match")
 	return (&finding.Finding{Reason: reasons.RolloutHeld, Cause: message, Fixes: []fix.Command{showLabels}}).At(held)
 }

@@ -72,7 +72,7 @@ func WhyJobFailed(cluster *subject.Cluster, job *batchv1.Job) *finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.JobFailed,
 		Cause:  message,
-		Fixes:  []fix.Command{fix.Kubectl(job.Namespace, "describe %s", plan.RefTo(job))},
+		Fixes:  []fix.Command{fix.Look(job.Namespace, "describe %s", plan.RefTo(job))},
 	}
 	hadNoNode := false
 	if last := cmp.Or(lastFailed(cluster.Below(job)), subject.GonePod(cluster, job)); last != nil {
@@ -116,7 +116,7 @@ func WhyQueued(_ *subject.Cluster, workload plan.Object) *finding.Finding {
 		Cause:  "the Job waits until Kueue admits it from the queue " + queue,
 		Detail: "spec.suspend is true",
 		Fixes: []fix.Command{
-			fix.Kubectl(job.Namespace, "describe workloads.kueue.x-k8s.io -l kueue.x-k8s.io/job-uid=%s", job.UID),
+			fix.Look(job.Namespace, "describe workloads.kueue.x-k8s.io -l kueue.x-k8s.io/job-uid=%s", job.UID),
 		},
 	}
 }
@@ -155,7 +155,7 @@ func WhyPodNotCounted(p subject.Pod) *finding.Finding {
 		Cause:  fmt.Sprintf("pod %s has succeeded, but the Job has not counted the pod", p.Name),
 		Detail: detail,
 		Fixes: []fix.Command{
-			fix.Kubectl("kube-system", "get pods -l component=kube-controller-manager").
+			fix.Look("kube-system", "get pods -l component=kube-controller-manager").
 				With("check that kube-controller-manager is running"),
 			fix.Webhooks().With("check whether one of these webhooks rejects updates of pods"),
 		},
@@ -199,7 +199,7 @@ func whyJobWaits(cluster *subject.Cluster, workload plan.Object) *finding.Findin
 				Object: broken.Object,
 				State:  fmt.Sprintf("the address %s appears in %s of %s", a, a.Source, p.Who()),
 			}
-			logs := fix.Kubectl(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name).
+			logs := fix.Look(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name).
 				With("shows what the Job waits for")
 			return &finding.Finding{
 				Reason:  reasons.DependencyUnavailable,

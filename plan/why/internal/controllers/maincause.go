@@ -125,12 +125,12 @@ func usesUpBudget(workload plan.Object, found *finding.Finding) {
 	found.Add("the pod on that node counts against maxUnavailable")
 	found.State = "the update cannot continue while unavailable pods use up maxUnavailable"
 	found.Fixes = []fix.Command{
-		fix.Kubectl("", "describe node %s", found.Object.Name),
-		fix.Kubectl(ds.Namespace, "patch %s -p %s", plan.RefTo(ds),
+		fix.Look("", "describe node %s", found.Object.Name),
+		fix.ChangeSpec("patch", plan.RefTo(ds), "-p",
 			// The API server accepts only one of maxSurge and maxUnavailable.
 			fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"maxUnavailable":%d,"maxSurge":0}}}}`,
 				ds.Status.NumberUnavailable+1)),
-		fix.Kubectl("", "delete node %s", found.Object.Name).With("run this only if the machine will never come back"),
+		fix.Change("", "delete node %s", found.Object.Name).With("run this only if the machine will never come back"),
 	}
 }
 

@@ -103,12 +103,10 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 	deployment, isDeployment := workload.(*appsv1.Deployment)
 	job, isJob := workload.(*batchv1.Job)
 	cronJob, isCronJob := workload.(*batchv1.CronJob)
-	help := func(format string, args ...any) {
-		found.Fixes = []fix.Command{fix.Kubectl(owner.Namespace, format, args...)}
-	}
+	var help fix.Command
 	switch {
 	case wait.Delete.Name != "":
-		help("delete %s %s", strings.ToLower(wait.Delete.Kind), wait.Delete.Name)
+		help = fix.Change(owner.Namespace, "delete %s %s", strings.ToLower(wait.Delete.Kind), wait.Delete.Name)
 		if pod, isPod := cluster.Get(wait.Delete).(*corev1.Pod); isPod {
 			found.Cause, found.Facts = whyDelete(workload, pod)
 			if own := cluster.Examine(pod).Diagnose(); own != nil {
@@ -126,18 +124,19 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 		_, revision, _ := strings.Cut(wait.Selector, "=")
 		found.Cause = "delete all pods of revision " + revision + " so that the update can continue"
 		found.Facts = []string{keepsUnreadyPods}
-		help("delete %s -l %s", strings.ToLower(wait.Delete.Kind), wait.Selector)
+		help = fix.Change(owner.Namespace, "delete %s -l %s", strings.ToLower(wait.Delete.Kind), wait.Selector)
 	case wait.Object.Kind == "ReplicaSet": // it is being deleted
-		found.Reason, found.Culprit, found.Fixes = reasons.FinalizerPending, wait.Object, []fix.Command{fix.RemoveFinalizers(wait.Object)}
+		found.Reason, found.Culprit = reasons.FinalizerPending, wait.Object
+		help = fix.RemoveFinalizers(wait.Object)
 	case subject.IsSuspended(workload):
 		found.Reason = reasons.Suspended
 		found.Cause = kinds.Short(owner) + " is suspended, and waits until somebody resumes it"
-		help("patch %s -p %s", owner, `{"spec":{"suspend":false}}`)
+		help = fix.ChangeSpec("patch", owner, "-p", `{"spec":{"suspend":false}}`)
 	case isDeployment && deployment.Spec.Paused:
 		found.Reason, found.Cause = reasons.Paused, kinds.Short(owner)+" is paused, and waits until somebody resumes it"
-		help("rollout resume %s", owner)
+		help = fix.ChangeSpec("rollout resume", owner)
 	default:
-		help("edit %s", owner)
+		help = fix.Edit(owner)
 		switch {
 		case isJob && ptr.Deref(job.Spec.Parallelism, 1) == 0:
 			found.Cause = kinds.Short(owner) + " starts no pod, because spec.parallelism is 0"
@@ -148,6 +147,7 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 				kinds.Short(owner), cronJob.Spec.Schedule)
 		}
 	}
+	found.Fixes = []fix.Command{help}
 	return found
 }
 
@@ -297,7 +297,7 @@ func WhyNotReplaced(cluster *subject.Cluster, workload plan.Object) *finding.Fin
 		Reason: reasons.ManualActionRequired,
 		Cause: fmt.Sprintf("the update strategy is OnDelete, so you have to delete %s of the old revision",
 			text.Count(int(old), "pod")),
-		Fixes: []fix.Command{fix.Kubectl(sts.Namespace, "get pods -L %s", appsv1.ControllerRevisionHashLabelKey).
+		Fixes: []fix.Command{fix.Look(sts.Namespace, "get pods -L %s", appsv1.ControllerRevisionHashLabelKey).
 			With("shows the revision of each pod. The new revision is %s", sts.Status.UpdateRevision)},
 	}
 }

@@ -59,7 +59,7 @@ func WhyInvalid(w Workload) *finding.Finding {
 	return &finding.Finding{
 		Reason: reasons.InvalidSpec,
 		Cause:  w.name() + " is not valid: " + manifest.Flat(w.err).Error(),
-		Fixes:  []fix.Command{fix.Kubectl(w.GetNamespace(), "edit %s", plan.RefTo(w.Object))},
+		Fixes:  []fix.Command{fix.Edit(plan.RefTo(w.Object))},
 	}
 }
 
@@ -109,7 +109,7 @@ func WhyRunWaits(w Workload) *finding.Finding {
 // NeedsTime answers for a workload that has not reached its goal, although no rule finds a cause.
 // The workload is on its way only if the input shows progress.
 func NeedsTime(w Workload) *finding.Finding {
-	describe := fix.Kubectl(w.GetNamespace(), "describe %s", w.name()).
+	describe := fix.Look(w.GetNamespace(), "describe %s", w.name()).
 		With("if nothing happens, read the events in this output")
 	found := finding.Plain(finding.OnItsWay, w.Progress())
 	switch next := subject.NextStep(w.result.Actions); {

@@ -2,7 +2,6 @@ package fix
 
 import (
 	"github.com/kubeplan/kubeplan/plan"
-	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
 // CreateOrRename is the note of a command that lists a kind of which the pod misses an object.
@@ -10,14 +9,13 @@ const CreateOrRename = "shows which names exist. Create the missing %s, or corre
 
 // PodsThere lists the pods of a node, also those of its network plugin and its volume drivers.
 func PodsThere(node string) Command {
-	return Kubectl("", "get pods -A -o wide --field-selector spec.nodeName=%s", node)
+	return Look("", "get pods -A -o wide --field-selector spec.nodeName=%s", node)
 }
 
 // RemoveFinalizers returns the command that lets an object go that is being deleted.
 func RemoveFinalizers(object plan.Ref) Command {
 	// A finalizer is no part of the spec, so no owner reverts this.
-	return Kubectl(object.Namespace, `patch %s --type merge -p {"metadata":{"finalizers":null}}`,
-		words.Qualified(object)).
+	return Change(object.Namespace, `patch %s --type merge -p {"metadata":{"finalizers":null}}`, object).
 		With("this skips the cleanup. Run it only if the controller of the finalizer is gone")
 }
 
@@ -25,7 +23,7 @@ const BypassWebhook = "as a last resort, save the webhook configuration and dele
 
 // Webhooks lists the webhooks of a cluster with their configurations.
 func Webhooks() Command {
-	return Kubectl("", "get mutatingwebhookconfigurations,validatingwebhookconfigurations -o custom-columns=%s",
+	return Look("", "get mutatingwebhookconfigurations,validatingwebhookconfigurations -o custom-columns=%s",
 		"KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name").
 		With(BypassWebhook)
 }

@@ -23,36 +23,45 @@ type Command struct {
 	NoteIsAboutCommand bool
 }
 
-var (
-	looks = []string{"describe", "events", "get", "logs"}        // these change nothing
-	edits = []string{"edit", "patch", "rollout", "scale", "set"} // these change a spec
-)
-
-// Kubectl returns a command for an object in a namespace, or for one that is in none. Each argument
-// fills a place in one word of the format, whatever it contains. Pass an object as a plan.Ref.
-func Kubectl(namespace, format string, args ...any) Command {
+// Look returns a command that changes nothing. The namespace is empty for an object that is in
+// none. Each argument fills a place in one word of the format, whatever it contains. Pass an object
+// as a plan.Ref.
+func Look(namespace, format string, args ...any) Command {
 	r := Command{Args: []string{"kubectl"}}
 	if namespace != "" {
 		r.Args = append(r.Args, "-n", namespace)
 	}
-	template := strings.Fields(format)
-	r.Changes = !slices.Contains(looks, template[0])
 	args = slices.Clone(args)
 	for i, arg := range args {
 		if ref, isRef := arg.(plan.Ref); isRef {
 			args[i] = words.Qualified(ref)
-			if slices.Contains(edits, template[0]) {
-				r.Edits = ref
-			}
 		}
 	}
-	for _, word := range template {
+	for word := range strings.FieldsSeq(format) {
 		places := strings.Count(word, "%")
 		r.Args = append(r.Args, fmt.Sprintf(word, args[:places]...))
 		args = args[places:]
 	}
 	return r
 }
+
+// Change is like [Look], for a change that no owner reverts, such as the deletion of a pod.
+func Change(namespace, format string, args ...any) Command {
+	r := Look(namespace, format, args...)
+	r.Changes = true
+	return r
+}
+
+// ChangeSpec returns a command such as "scale" or "rollout undo". If the object has an owner, the
+// answer suggests an edit of the owner instead.
+func ChangeSpec(verb string, object plan.Ref, flags ...string) Command {
+	r := Change(object.Namespace, verb+" %s", object)
+	r.Args, r.Edits = append(r.Args, flags...), object
+	return r
+}
+
+// Edit returns the command that opens an object in an editor.
+func Edit(object plan.Ref) Command { return ChangeSpec("edit", object) }
 
 // With returns the command with a note.
 func (r Command) With(note string, args ...any) Command {
@@ -62,7 +71,7 @@ func (r Command) With(note string, args ...any) Command {
 
 // Recreate prints the manifest of an object that cannot be edited. The note says how to go on.
 func Recreate(object plan.Ref, note string) Command {
-	r := Kubectl(object.Namespace, "get %s -o yaml", object).With("%s", note)
+	r := Look(object.Namespace, "get %s -o yaml", object).With("%s", note)
 	r.Edits, r.NoteIsAboutCommand = object, true
 	return r
 }

@@ -34,7 +34,7 @@ func HeldBy(finalizers []string, object plan.Object) *finding.Finding {
 			kind, ref.Name, finalizers[0]),
 		Detail: "finalizers: " + strings.Join(finalizers, ", "),
 	}
-	describe := fix.Kubectl(ref.Namespace, "describe %s", ref)
+	describe := fix.Look(ref.Namespace, "describe %s", ref)
 	for _, finalizer := range finalizers {
 		if note, isProtected := protections[finalizer]; isProtected {
 			found.Fixes = []fix.Command{describe.With("%s. Back up the data first", note)}

@@ -33,7 +33,7 @@ func CompareRevisions(p subject.Pod, found *finding.Finding) {
 	own := slices.IndexFunc(history, func(r workloads.Revision) bool { return subject.IsOfRevision(p.Pod, r) })
 	if own >= 0 && own < len(history)-1 && subject.IsOnDelete(p.Workload) {
 		found.Add("the pod has an old revision. The update strategy is OnDelete, so you have to delete the pod")
-		found.Fixes = append([]fix.Command{fix.Kubectl(p.Namespace, "delete pod %s", p.Name)}, found.Fixes...)
+		found.Fixes = append([]fix.Command{fix.Change(p.Namespace, "delete pod %s", p.Name)}, found.Fixes...)
 		return
 	}
 	if own < 1 || found.Transient && !found.IsSymptom() || found.Object.Kind != "" {
@@ -173,7 +173,7 @@ func CompareWithTemplate(p subject.Pod, found *finding.Finding) {
 	found.Fixes = append(words.Keep(found.Fixes, func(r fix.Command) bool {
 		return !r.Changes || r.Edits != plan.RefTo(p.Workload)
 	}),
-		fix.Kubectl("", "get mutatingwebhookconfigurations").
+		fix.Look("", "get mutatingwebhookconfigurations").
 			With("find the webhook that changes the pod, and correct the settings of that webhook"))
 }
 
@@ -213,7 +213,7 @@ func CompareNodes(p subject.Pod, found *finding.Finding) {
 		said = "the same revision is ready on other nodes. On this node, " + said
 	}
 	found.Steps = append(found.Steps, finding.Step{Object: plan.RefTo(node), State: said})
-	found.Fixes = append(found.Fixes, fix.Kubectl("", "describe node %s", node.Name))
+	found.Fixes = append(found.Fixes, fix.Look("", "describe node %s", node.Name))
 }
 
 // troublesOf returns what a node and its network agents report.

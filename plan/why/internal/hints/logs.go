@@ -99,7 +99,7 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 		advice = "make the init container accept the files of an earlier run"
 		if volume.EmptyDir != nil && p.Workload != nil {
 			found.Fixes = append(found.Fixes,
-				fix.Kubectl(p.Namespace, "delete pod %s", p.Name).
+				fix.Change(p.Namespace, "delete pod %s", p.Name).
 					With("the volume is an emptyDir, so the next pod starts without these files"))
 		}
 	case (isDenied || cannotWrite.MatchString(complaint)) && hasAssignedUser(p):

@@ -27,7 +27,7 @@ var ends = []subject.Row{
 			resource := strings.Replace(match[1], "ephemeral-storage", "disk", 1)
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s is low on %s%s", p.Spec.NodeName, resource, words.Saying(match[2])),
-				Fixes: append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+				Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 					p.Correct("raise the requests to what the program uses, or make the program use less")...),
 			}
 		}),
@@ -50,14 +50,14 @@ var ends = []subject.Row{
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s rejects the pod because of %s", p.Spec.NodeName, match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 			}
 		}),
 	subject.On(reasons.Evicted, `^Evicted: (.+)`, func(p subject.Pod, match []string) finding.Finding {
 		return finding.Finding{
 			Cause:    fmt.Sprintf("node %s evicts the pod: %s", p.Spec.NodeName, words.Quoted(match[1])),
 			SaysTerm: strings.Contains(match[1], p.Status.Reason),
-			Fixes:    append([]fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)}, p.Correct("")...),
+			Fixes:    append([]fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)}, p.Correct("")...),
 		}
 	}),
 	subject.On(reasons.RejectedByNode, `^OutOf(\S+): |to reclaim resources: \[\(res: ([^,]+)`,
@@ -68,21 +68,21 @@ var ends = []subject.Row{
 			}
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s %s", p.Spec.NodeName, lacks),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `^(?:Terminated|NodeShutdown|Shutdown): `,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s was shut down, which terminated the pod", p.Spec.NodeName),
-				Fixes: []fix.Command{fix.Kubectl("", "get nodes")},
+				Fixes: []fix.Command{fix.Look("", "get nodes")},
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `cannot allocate unhealthy devices ([^,\s]+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has no healthy %s, and rejects the pod", p.Spec.NodeName, match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("check that the device plugin on this node is healthy")},
 			}
 		}),
@@ -116,7 +116,7 @@ var ends = []subject.Row{
 	subject.On(reasons.RejectedByNode, `^TopologyAffinityError: `, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
 			Cause: fmt.Sprintf("node %s cannot fit the pod into one NUMA node, and rejects the pod", p.Spec.NodeName),
-			Fixes: append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+			Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("shows which pods use the CPUs and devices of the node")},
 				p.Correct("lower the requests so that the pod fits into one NUMA node")...),
 		}
@@ -131,7 +131,7 @@ var ends = []subject.Row{
 		return finding.Finding{
 			Cause: fmt.Sprintf("node %s does not have %s that the pod selects, and rejects the pod",
 				p.Spec.NodeName, label),
-			Fixes: append([]fix.Command{fix.Kubectl("", "get node %s --show-labels", p.Spec.NodeName)},
+			Fixes: append([]fix.Command{fix.Look("", "get node %s --show-labels", p.Spec.NodeName)},
 				p.Correct("if the pod template sets nodeName, remove that field")...),
 		}
 	}),
@@ -140,14 +140,14 @@ var ends = []subject.Row{
 			return finding.Finding{
 				Cause:    fmt.Sprintf("node %s rejects the pod: %s", p.Spec.NodeName, words.Quoted(words.Brief(match[1]))),
 				SaysTerm: strings.Contains(words.Brief(match[1]), p.Status.Reason),
-				Fixes:    append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)}, p.Correct("")...),
+				Fixes:    append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)}, p.Correct("")...),
 			}
 		}),
 	subject.On(reasons.ContainerFailed, `^(?:[A-Z]\w*: )?(.*)`, func(p subject.Pod, match []string) finding.Finding {
 		return finding.Finding{
 			Cause:    "the pod has failed" + cmp.Or(words.Saying(match[1]), ", and its status does not say why"),
 			SaysTerm: strings.Contains(match[1], p.Status.Reason),
-			Fixes:    []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)},
+			Fixes:    []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 		}
 	}),
 }

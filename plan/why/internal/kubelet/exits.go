@@ -31,7 +31,7 @@ var exits = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has lost %s. The node or its container runtime was restarted",
 					p.Spec.NodeName, p.Who()),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 			}
 		}),
 	subject.Soon(reasons.CrashLoopBackOff, `^Completed|^\S* ?0$`, func(p subject.Pod, _ []string) finding.Finding {
@@ -43,7 +43,7 @@ var exits = []subject.Row{
 	subject.Soon(reasons.CrashLoopBackOff, ` 137$`, func(p subject.Pod, _ []string) finding.Finding {
 		found := finding.Finding{
 			Cause: fmt.Sprintf("%s is killed (SIGKILL, exit code 137)", p.Who()),
-			Fixes: append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+			Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("check whether the node is out of memory")}, previousLogs(p)...),
 		}
 		if limit := p.Container.Resources.Limits.Memory(); !limit.IsZero() { // the reason is OOMKilled only for the first process
@@ -88,7 +88,7 @@ func whyOutOfMemory(p subject.Pod) finding.Finding {
 	if limit.IsZero() {
 		return finding.Finding{
 			Cause: fmt.Sprintf("node %s is out of memory, and %s has no memory limit", p.Spec.NodeName, p.Who()),
-			Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 		}
 	}
 	if said := limit.String(); strings.HasSuffix(said, "m") {
@@ -110,7 +110,7 @@ func whyOutOfMemory(p subject.Pod) finding.Finding {
 
 // previousLogs shows what the container said before its end.
 func previousLogs(p subject.Pod) []fix.Command {
-	logs := fix.Kubectl(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name)
+	logs := fix.Look(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name)
 	if p.StatusOf(p.Container.Name).State.Terminated == nil { // another run follows, or is at work
 		logs.Args = append(logs.Args, "--previous")
 	}
@@ -209,7 +209,7 @@ func whyOtherProcessor(p subject.Pod, crash *corev1.ContainerStateTerminated) *f
 		Cause: fmt.Sprintf("the image fails on %s, the platform of node %s. The same image works on %s. The failing container is %s",
 			here, p.Spec.NodeName, there, p.Container.Name),
 		Detail: exit(crash, 1),
-		Fixes: append([]fix.Command{fix.Kubectl("", "get nodes -L %s", corev1.LabelArchStable)},
+		Fixes: append([]fix.Command{fix.Look("", "get nodes -L %s", corev1.LabelArchStable)},
 			append(p.Correct("build the image for both architectures, or add a nodeSelector for "+there),
 				previousLogs(p)...)...),
 	}

@@ -31,7 +31,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("kube-controller-manager has not published ConfigMap %s, which every pod needs",
 					match[1]),
-				Fixes: []fix.Command{fix.Kubectl("kube-system", "get pods -l component=kube-controller-manager").
+				Fixes: []fix.Command{fix.Look("kube-system", "get pods -l component=kube-controller-manager").
 					With("check that kube-controller-manager is running")},
 			}
 		}),
@@ -41,7 +41,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause:   fmt.Sprintf("NetworkAttachmentDefinition %s does not exist", match[1]),
 				Culprit: p.Ref("NetworkAttachmentDefinition", match[1]),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "get network-attachment-definitions").
+				Fixes: []fix.Command{fix.Look(p.Namespace, "get network-attachment-definitions").
 					With(fix.CreateOrRename, "NetworkAttachmentDefinition")},
 			}
 		}),
@@ -69,7 +69,7 @@ var mounts = []subject.Row{
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("the container runtime of node %s is not running", p.Spec.NodeName),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("check the node, and restart its container runtime")},
 			}
 		}),
@@ -88,7 +88,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has used up its inotify watches, so no container can start",
 					p.Spec.NodeName),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node")},
 			}
 		}),
@@ -115,7 +115,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause:   fmt.Sprintf("ServiceAccount %s no longer exists", match[1]),
 				Culprit: p.Ref("ServiceAccount", match[1]),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "create serviceaccount %s", match[1]).
+				Fixes: []fix.Command{fix.Change(p.Namespace, "create serviceaccount %s", match[1]).
 					With("if the name is wrong, correct serviceAccountName instead")},
 			}
 		}),
@@ -124,7 +124,7 @@ var mounts = []subject.Row{
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has no IP address left for the pod", p.Spec.NodeName),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("add a node, or enlarge the subnet. A change to the workload does not help")},
 			}
 		}),
@@ -133,7 +133,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has no runtime %s, which the RuntimeClass of the pod requires",
 					p.Spec.NodeName, match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("install the runtime on this node, and then restart containerd")},
 			}
 		}),
@@ -166,7 +166,7 @@ var mounts = []subject.Row{
 				return finding.Finding{
 					Cause: fmt.Sprintf("volume %s is not mounted in time. Perhaps %s %s does not exist",
 						match[1], kind, name),
-					Fixes: []fix.Command{fix.Kubectl(p.Namespace, "get %s %s", strings.ToLower(kind), name).
+					Fixes: []fix.Command{fix.Look(p.Namespace, "get %s %s", strings.ToLower(kind), name).
 						With("shows whether the %s exists. If not, create it, or correct its name in the pod template",
 							kind)},
 				}
@@ -174,8 +174,8 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("volume %s is not mounted in time on node %s", match[1], p.Spec.NodeName),
 				Fixes: []fix.Command{
-					fix.Kubectl(p.Namespace, "describe pvc"),
-					fix.Kubectl("", "get volumeattachments"),
+					fix.Look(p.Namespace, "describe pvc"),
+					fix.Look("", "get volumeattachments"),
 				},
 			}
 		}),
@@ -192,7 +192,7 @@ var mounts = []subject.Row{
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has no mount helper for %s", p.Spec.NodeName, match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "get node %s -o wide", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "get node %s -o wide", p.Spec.NodeName).
 					With("shows the OS of the node. Install the mount helper on the node: nfs-common or nfs-utils for NFS, cifs-utils for SMB")},
 			}
 		}),
@@ -201,7 +201,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("the NFS mount of %s fails: %s",
 					match[1], words.Quoted(strings.TrimSuffix(match[2], " while mounting "+match[1]))),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name).
+				Fixes: []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name).
 					With("check the NFS server, its exports, and the route from node %s", p.Spec.NodeName)},
 			}
 		}),
@@ -228,7 +228,7 @@ var mounts = []subject.Row{
 				Cause:   fmt.Sprintf("Secret %s of the CSI driver does not exist in namespace %s", match[1], match[2]),
 				Culprit: plan.Ref{APIVersion: "v1", Kind: "Secret", Namespace: match[2], Name: match[1]},
 				Fixes: []fix.Command{
-					fix.Kubectl(match[2], "get secrets").With("lists the Secrets. Create the missing Secret again"),
+					fix.Look(match[2], "get secrets").With("lists the Secrets. Create the missing Secret again"),
 				},
 			}
 		}),
@@ -249,7 +249,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause:   fmt.Sprintf("SecretProviderClass %s does not exist", match[1]),
 				Culprit: p.Ref("SecretProviderClass", match[1]),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "get secretproviderclasses").
+				Fixes: []fix.Command{fix.Look(p.Namespace, "get secretproviderclasses").
 					With(fix.CreateOrRename, "SecretProviderClass")},
 			}
 		}),
@@ -257,7 +257,7 @@ var mounts = []subject.Row{
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
 				Cause: "the pod cannot get its secrets from the secrets store" + words.Saying(words.Brief(match[1])),
-				Fixes: []fix.Command{fix.Kubectl(p.Namespace, "get secretproviderclasses -o yaml").
+				Fixes: []fix.Command{fix.Look(p.Namespace, "get secretproviderclasses -o yaml").
 					With("check that the ServiceAccount of the pod is allowed to read these secrets")},
 			}
 		}),
@@ -266,7 +266,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s cannot read the %ss of the pod from the API server in time",
 					p.Spec.NodeName, sourceKinds[match[1]]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("restarting the kubelet of this node may help")},
 			}
 		}),
@@ -276,7 +276,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("the file system on volume %s seems to be corrupted", match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "describe pv %s", match[1]).
+					fix.Look("", "describe pv %s", match[1]).
 						With("shows the disk. Back up the disk, and then run fsck while no pod uses the volume"),
 				},
 			}
@@ -287,7 +287,7 @@ var mounts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("the disk of volume %s no longer exists", match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "describe pv %s", match[1]).
+					fix.Look("", "describe pv %s", match[1]).
 						With("if the data of the volume is lost, restore a backup into a new PVC"),
 				},
 			}
@@ -304,7 +304,7 @@ var mounts = []subject.Row{
 			}
 			return finding.Finding{
 				Cause: fmt.Sprintf("volume %s cannot be attached%s", match[1], said),
-				Fixes: []fix.Command{fix.Kubectl("", "get pods -A").With("check the CSI controller")},
+				Fixes: []fix.Command{fix.Look("", "get pods -A").With("check the CSI controller")},
 			}
 		}),
 	subject.Soon(reasons.FailedMount,
@@ -391,14 +391,14 @@ func mounted(p subject.Pod, volume, key string) (kind, name string) {
 func diskIsFull(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
 		Cause: fmt.Sprintf("the disk of node %s is full, so the pod cannot start there", p.Spec.NodeName),
-		Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 	}
 }
 
 func tooManyCgroups(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
 		Cause: fmt.Sprintf("the kernel of node %s has no cgroup left, so no container can start", p.Spec.NodeName),
-		Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 			With("restart the node to free the cgroups")},
 	}
 }
@@ -406,7 +406,7 @@ func tooManyCgroups(p subject.Pod, _ []string) finding.Finding {
 func runtimeHangs(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
 		Cause: fmt.Sprintf("the container runtime of node %s does not answer in time", p.Spec.NodeName),
-		Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 			With("check whether the disk or the CPU of the node is overloaded. Restarting the container runtime may help")},
 	}
 }

@@ -221,7 +221,7 @@ func whyProbe(p subject.Pod, kind string, restarts int32, detail string) (found 
 		}
 	}
 	isWrong = len(found.Fixes) > 0
-	logs := fix.Kubectl(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name)
+	logs := fix.Look(p.Namespace, "logs %s -c %s", p.Name, p.Container.Name)
 	if restarts == 0 {
 		found.Lead("the %s probe of %s fails", kind, p.Who())
 	} else {

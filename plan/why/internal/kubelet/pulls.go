@@ -33,7 +33,7 @@ var pulls = []subject.Row{
 				Cause: fmt.Sprintf("image %s is not on node %s, and imagePullPolicy is Never",
 					p.Container.Image, p.Spec.NodeName),
 				Fixes: append([]fix.Command{
-					fix.Kubectl("", "get node %s -o jsonpath={.status.images[*].names[*]}", p.Spec.NodeName).
+					fix.Look("", "get node %s -o jsonpath={.status.images[*].names[*]}", p.Spec.NodeName).
 						With("lists the images on the node. Load the missing image onto the node"),
 				}, p.Correct("")...),
 			}
@@ -49,7 +49,7 @@ var pulls = []subject.Row{
 	subject.On(reasons.NodePressure, `no space left on device`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
 			Cause: fmt.Sprintf("the disk of node %s is full, so the image cannot be stored", p.Spec.NodeName),
-			Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName)},
+			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 		}
 	}),
 	subject.On(reasons.ImagePullBackOff, `SignatureValidationFailed`, func(p subject.Pod, _ []string) finding.Finding {
@@ -90,7 +90,7 @@ var pulls = []subject.Row{
 				Cause: "the image is not built for " + platform(p),
 				Facts: []string{"the image is " + p.Container.Image},
 				Fixes: append([]fix.Command{
-					fix.Kubectl("", "get nodes -L %s,%s", corev1.LabelOSStable, corev1.LabelArchStable),
+					fix.Look("", "get nodes -L %s,%s", corev1.LabelOSStable, corev1.LabelArchStable),
 				},
 					p.Correct("add a nodeSelector for the platform of the image")...),
 			}
@@ -98,7 +98,7 @@ var pulls = []subject.Row{
 	subject.Soon(reasons.RegistryRateLimit, `pull QPS exceeded`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
 			Cause: fmt.Sprintf("node %s starts too many pulls at once, and delays this pull", p.Spec.NodeName),
-			Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("the kubelet retries the pull. The kubelet setting registryPullQPS is the limit")},
 		}
 	}),
@@ -170,7 +170,7 @@ var pulls = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s may not pull from %s: %s",
 					p.Spec.NodeName, registry(p), words.Quoted(match[1])),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("allow the IAM role of the nodes to read the registry, or set imagePullSecrets")},
 			}
 		}),
@@ -201,7 +201,7 @@ var pulls = []subject.Row{
 	subject.Soon(reasons.ImagePullBackOff, ` image "[^"]+"$|^\w*:$`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
 			Cause: fmt.Sprintf("the image %s cannot be pulled", p.Container.Image),
-			Fixes: []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)},
+			Fixes: []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 		}
 	}),
 	subject.Soon(reasons.ImagePullBackOff, `(?:.* (?:image|reference) "[^"]+": )?(.+)`,
@@ -246,7 +246,7 @@ func whyNoLogin(p subject.Pod, said string) finding.Finding {
 	return finding.Finding{
 		Cause:   fmt.Sprintf("%s rejects the login in Secret %s: %s", registry(p), secret, words.Quoted(said)),
 		Culprit: p.Ref("Secret", secret),
-		Fixes: []fix.Command{fix.Kubectl(p.Namespace, "describe secret %s", secret).
+		Fixes: []fix.Command{fix.Look(p.Namespace, "describe secret %s", secret).
 			With("recreate the Secret with credentials that are allowed to pull the image")},
 	}
 }
@@ -295,7 +295,7 @@ func WhyPulling(p subject.Pod) *finding.Finding {
 		Reason:    reasons.Pulling,
 		Cause:     fmt.Sprintf("node %s has been pulling an image for %s", p.Spec.NodeName, words.Duration(since)),
 		Detail:    words.Reported(event.Message),
-		Fixes:     []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)},
+		Fixes:     []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 		Transient: since < subject.LongPull,
 	}
 }
@@ -328,11 +328,11 @@ func imagePath(p subject.Pod) string {
 
 // logins lists the logins for registries.
 func logins(p subject.Pod) fix.Command {
-	return fix.Kubectl(p.Namespace, "get secrets --field-selector type=%s", corev1.SecretTypeDockerConfigJson)
+	return fix.Look(p.Namespace, "get secrets --field-selector type=%s", corev1.SecretTypeDockerConfigJson)
 }
 
 // askOtherNodes shows whether other nodes have the same problem.
 func askOtherNodes(p subject.Pod) []fix.Command {
-	return []fix.Command{fix.Kubectl("", "get events -A --field-selector reason=Failed -o wide").
+	return []fix.Command{fix.Look("", "get events -A --field-selector reason=Failed -o wide").
 		With("check whether other nodes have the same problem")}
 }

@@ -107,7 +107,7 @@ var starts = []subject.Row{
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("the subPath in volume %s cannot be prepared on node %s", match[1], p.Spec.NodeName),
-				Fixes: append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("the kubelet log on this node has the details. Check that root can write to the volume")},
 					p.Correct("")...),
 			}
@@ -168,7 +168,7 @@ var starts = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s does not have the %s profile %s, which %s requires",
 					p.Spec.NodeName, match[1], match[2], p.Who()),
-				Fixes: append([]fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("load the profile on each node")}, p.Correct("")...),
 			}
 		}),
@@ -187,7 +187,7 @@ var starts = []subject.Row{
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
 				Cause: fmt.Sprintf("node %s has an incomplete copy of the image of %s", p.Spec.NodeName, p.Who()),
-				Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("run crictl rmi on this node to remove the image. The node then pulls the image again")},
 			}
 		}),
@@ -226,7 +226,7 @@ func missingObject(p subject.Pod, resource, name string) finding.Finding {
 		Cause:   fmt.Sprintf("%s %s does not exist", sourceKinds[resource], name),
 		Culprit: p.Ref(sourceKinds[resource], name),
 		Fixes: []fix.Command{
-			fix.Kubectl(p.Namespace, "get %ss", resource).With(fix.CreateOrRename, sourceKinds[resource]),
+			fix.Look(p.Namespace, "get %ss", resource).With(fix.CreateOrRename, sourceKinds[resource]),
 		},
 	}
 }
@@ -241,7 +241,7 @@ func missingKey(p subject.Pod, kind, name, key string) finding.Finding {
 	return finding.Finding{
 		Cause:   fmt.Sprintf("%s %s has no key %s, which %s needs", kind, name, key, user),
 		Culprit: p.Ref(kind, name),
-		Fixes: []fix.Command{fix.Kubectl(p.Namespace, "describe %s %s", strings.ToLower(kind), name).
+		Fixes: []fix.Command{fix.Look(p.Namespace, "describe %s %s", strings.ToLower(kind), name).
 			With("shows which keys exist")},
 	}
 }

@@ -130,7 +130,7 @@ func WhyUnreachable(p subject.Pod, a address) *finding.Finding {
 	found := &finding.Finding{
 		Reason: reasons.DependencyUnavailable,
 		Object: ref,
-		Fixes:  []fix.Command{fix.Kubectl(ref.Namespace, "get services")},
+		Fixes:  []fix.Command{fix.Look(ref.Namespace, "get services")},
 	}
 	service, exists := p.Cluster.Get(ref).(*corev1.Service)
 	switch {
@@ -195,7 +195,7 @@ func WhyNoEndpoints(cluster *subject.Cluster, service *corev1.Service) *finding.
 	case len(s.Selected) == 0:
 		found = &finding.Finding{
 			Cause: fmt.Sprintf("Service %s has no endpoints, because %s has no pods", service.Name, s.Behind[0]),
-			Fixes: []fix.Command{fix.Kubectl(ref.Namespace, "describe %s", s.Behind[0])},
+			Fixes: []fix.Command{fix.Look(ref.Namespace, "describe %s", s.Behind[0])},
 		}
 		if ptr.Deref(workloads.Replicas(s.Behind[0].Object), 1) == 0 {
 			found.Cause = fmt.Sprintf("Service %s has no endpoints, because %s is scaled to 0",
@@ -329,8 +329,7 @@ func whyUnpublished(p subject.Pod, a address, last string) *finding.Finding {
 			ref.Name),
 		Object: ref,
 		Fixes: []fix.Command{
-			fix.Kubectl(ref.Namespace, "patch %s -p %s",
-				ref, `{"spec":{"publishNotReadyAddresses":true}}`),
+			fix.ChangeSpec("patch", ref, "-p", `{"spec":{"publishNotReadyAddresses":true}}`),
 		},
 	}
 }

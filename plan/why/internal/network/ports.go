@@ -39,7 +39,7 @@ func (s Path) WhyWrongPort() (found *finding.Finding, isCertain bool) {
 			Cause: fmt.Sprintf("targetPort %s is not a port of %s, which declares %s",
 				shown, b, declaredPorts(&b.template.Spec)),
 			Detail: fmt.Sprintf("port %d has no endpoints", port.Port),
-			Fixes:  []fix.Command{fix.Kubectl(s.Namespace, "describe service %s", s.Name)},
+			Fixes:  []fix.Command{fix.Look(s.Namespace, "describe service %s", s.Name)},
 		}
 		if !isNamed {
 			found.Guess = true

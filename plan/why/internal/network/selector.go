@@ -99,7 +99,7 @@ func (s Path) selectsNone(name string) (found *finding.Finding, isCertain bool) 
 		Reason: reasons.ServiceSelectsNoPods,
 		Cause:  name + " selects no pod",
 		Facts:  []string{"no pod has the labels " + labels.Set(s.Spec.Selector).String()},
-		Fixes:  []fix.Command{fix.Kubectl(s.Namespace, "get pods --show-labels")},
+		Fixes:  []fix.Command{fix.Look(s.Namespace, "get pods --show-labels")},
 	}
 	var nearest labelMismatch
 	best := 0

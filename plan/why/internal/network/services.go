@@ -105,7 +105,7 @@ func (s Path) IsNotChecked() *finding.Finding {
 	case !endpoints.HasSelector(s.Service):
 		return finding.Plain(finding.Done,
 			name+" has no selector, so its endpoints do not come from pods and were not checked",
-			fix.Kubectl(s.Namespace, "get endpointslices -l kubernetes.io/service-name=%s", s.Name))
+			fix.Look(s.Namespace, "get endpointslices -l kubernetes.io/service-name=%s", s.Name))
 	}
 	return nil
 }
@@ -204,7 +204,7 @@ func (s Path) whyNoneServes(ready int, impact string) *finding.Finding {
 			Object: plan.RefTo(b.Object),
 			Cause:  fmt.Sprintf("%s has no endpoints, because %s is scaled to 0", name, b),
 			Fixes: []fix.Command{
-				fix.Kubectl(s.Namespace, "describe %s", b).With("find out who has scaled the workload down"),
+				fix.Look(s.Namespace, "describe %s", b).With("find out who has scaled the workload down"),
 			},
 		}
 	case cause.Reason != "": // such as a DaemonSet without nodes
@@ -217,14 +217,14 @@ func (s Path) whyNoneServes(ready int, impact string) *finding.Finding {
 			fmt.Sprintf("%s selects the pod template of %s, whose status says that its pods are ready. The input lacks these pods", name, b))
 	case subject.Missing(s.cluster, b.Object) > 0:
 		return finding.Unknown(fmt.Sprintf("the endpoints of %s were not checked, because the input lacks the pods of %s", name, b),
-			fix.Kubectl(s.Namespace, "get endpointslices -l kubernetes.io/service-name=%s", s.Name))
+			fix.Look(s.Namespace, "get endpointslices -l kubernetes.io/service-name=%s", s.Name))
 	case len(b.pods) > 0: // the template has the labels, and the pods do not
 		return &finding.Finding{
 			Reason: reasons.ServiceSelectsNoPods,
 			Object: plan.RefTo(b.Object),
 			Cause: fmt.Sprintf("%s selects no current pod of %s, although the selector matches the pod template",
 				name, b),
-			Fixes: []fix.Command{fix.Kubectl(s.Namespace, "get pods --show-labels")},
+			Fixes: []fix.Command{fix.Look(s.Namespace, "get pods --show-labels")},
 		}
 	}
 	return finding.Plain(finding.Done, fmt.Sprintf("%s has endpoints only while %s runs a pod", name, b))
@@ -253,10 +253,10 @@ func (s Path) causeBehind() (worst *finding.Finding) {
 // undo the change.
 func (s Path) patch(patchType, patch string) fix.Command {
 	if owner := metav1.GetControllerOfNoCopy(s.Service); owner != nil {
-		return fix.Kubectl(s.Namespace, "describe %s", kinds.Short(plan.Ref{Kind: owner.Kind, Name: owner.Name})).
+		return fix.Look(s.Namespace, "describe %s", kinds.Short(plan.Ref{Kind: owner.Kind, Name: owner.Name})).
 			With("this object owns the Service, so make the change in this object")
 	}
-	return fix.Kubectl(s.Namespace, "patch service %s --type %s -p %s", s.Name, patchType, patch).
+	return fix.Change(s.Namespace, "patch service %s --type %s -p %s", s.Name, patchType, patch).
 		With("make the same change in the manifest of the Service")
 }
 
@@ -293,7 +293,7 @@ func AddServiceName(cluster *subject.Cluster, workload plan.Object, answer *find
 		answer.Reason, answer.Culprit = reasons.HeadlessServiceMissing, ref
 		answer.Minor = ptr.Deref(sts.Spec.Replicas, 1) == 1 // a single pod has no peers to find
 		answer.Statement += fmt.Sprintf(", but Service %s (spec.serviceName) %s", ref.Name, problem)
-		answer.Fixes = append(answer.Fixes, fix.Kubectl(sts.Namespace, "get services -o wide"))
+		answer.Fixes = append(answer.Fixes, fix.Look(sts.Namespace, "get services -o wide"))
 	}
 }
 

@@ -49,7 +49,7 @@ func WhyNotDrained(cluster *subject.Cluster, node *corev1.Node) *finding.Finding
 // IsCordoned answers for a cordoned node on which no pod is known to block a drain.
 func IsCordoned(cluster *subject.Cluster, node *corev1.Node) *finding.Finding {
 	found := finding.Plain(finding.Done, "node "+node.Name+" is cordoned, so no new pods are scheduled on it",
-		fix.Kubectl("", "uncordon %s", node.Name).With("run this if the maintenance of the node is over"))
+		fix.Change("", "uncordon %s", node.Name).With("run this if the maintenance of the node is over"))
 	// kubectl may have been given the flag, so this is no verdict.
 	for _, pod := range words.Keep(cluster.PodsAt()[node.Name], scheduling.IsDrained) {
 		for _, refusal := range scheduling.DrainRefusals(pod) {
@@ -101,7 +101,7 @@ func explainEviction(cluster *subject.Cluster, pod *corev1.Pod, refusal *schedul
 			{Object: plan.RefTo(pod), State: "the pod cannot be evicted now"},
 			{Object: plan.RefTo(budget), State: refusal.Message},
 		},
-		Fixes: []fix.Command{fix.Kubectl(pod.Namespace, "describe pdb %s", budget.Name)},
+		Fixes: []fix.Command{fix.Look(pod.Namespace, "describe pdb %s", budget.Name)},
 	}
 	waits := "a drain waits for PodDisruptionBudget " + budget.Name
 	switch refusal.Rule {
@@ -109,7 +109,7 @@ func explainEviction(cluster *subject.Cluster, pod *corev1.Pod, refusal *schedul
 		found.Statement = fmt.Sprintf("a drain fails, because the PodDisruptionBudgets %s and %s both select pod %s",
 			budget.Name, refusal.Objects[1].GetName(), pod.Name)
 		found.Fixes = []fix.Command{
-			fix.Kubectl(pod.Namespace, "get pdb").
+			fix.Look(pod.Namespace, "get pdb").
 				With("lists the budgets. Change their selectors so that only one budget selects the pod"),
 		}
 		return found
@@ -152,7 +152,7 @@ func explainEviction(cluster *subject.Cluster, pod *corev1.Pod, refusal *schedul
 		ref := plan.RefTo(workload)
 		replicas := *workloads.Replicas(workload) + max(1, status.DesiredHealthy+1-status.ExpectedPods)
 		found.Fixes = append(found.Fixes,
-			fix.Kubectl(ref.Namespace, "scale %s --replicas=%d", ref, replicas).
+			fix.ChangeSpec("scale", ref, fmt.Sprintf("--replicas=%d", replicas)).
 				With("the drain continues when the extra pods are ready on other nodes. Scale back afterward"))
 	}
 	return found

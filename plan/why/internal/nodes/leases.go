@@ -71,7 +71,7 @@ func WhyKubeletSilent(cluster *subject.Cluster, name string) *finding.Finding {
 		Cause:  fmt.Sprintf("the kubelet of node %s has not renewed its Lease for %s", name, words.Duration(age)),
 		Detail: detail,
 		Object: ref,
-		Fixes:  []fix.Command{fix.Kubectl("", "describe node %s", name)},
+		Fixes:  []fix.Command{fix.Look("", "describe node %s", name)},
 	}
 }
 

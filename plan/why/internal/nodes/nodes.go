@@ -84,7 +84,7 @@ func WhyUnhealthy(cluster *subject.Cluster, node *corev1.Node) *finding.Finding 
 				Transient: c.Status == corev1.ConditionFalse && since < 2*pods.Patience, // it has just joined, or its kubelet was restarted
 				Detail:    words.Reported(c.Message),
 				Object:    plan.RefTo(node),
-				Fixes:     []fix.Command{fix.Kubectl("", "describe node %s", node.Name)},
+				Fixes:     []fix.Command{fix.Look("", "describe node %s", node.Name)},
 			}
 			switch {
 			case c.Status == corev1.ConditionFalse && !strings.Contains(c.Message, "NetworkPluginNotReady"):
@@ -106,7 +106,7 @@ func IsConditionTaint(taint *corev1.Taint) bool {
 
 // OutOfService lets Kubernetes give up what runs on a node.
 func OutOfService(node string) fix.Command {
-	return fix.Kubectl("", "taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", node).
+	return fix.Change("", "taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", node).
 		With("run this only if the machine is powered off. Kubernetes then deletes the pods of the node and detaches their volumes")
 }
 
@@ -168,7 +168,7 @@ func WhyNodeFails(p subject.Pod) *finding.Finding {
 	return &finding.Finding{
 		Reason: reasons.NodeNotFound,
 		Cause:  fmt.Sprintf("the pod is bound to node %s, which does not exist", p.Spec.NodeName),
-		Fixes: append([]fix.Command{fix.Kubectl("", "get nodes")},
+		Fixes: append([]fix.Command{fix.Look("", "get nodes")},
 			p.Correct("if the pod template sets nodeName, remove that field")...),
 	}
 }

@@ -45,7 +45,7 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 		if strings.Contains(failure.Message, "KillContainer") ||
 			strings.Contains(failure.Message, "failed to stop container") {
 			found.Add("the container runtime cannot stop a container")
-			found.Fixes = []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+			found.Fixes = []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("check the node. Restarting its container runtime may help")}
 		}
 		return found
@@ -55,7 +55,7 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 		Cause:  fmt.Sprintf("pod %s is stuck terminating", p.Name),
 		Facts:  []string{fmt.Sprintf("the kubelet of node %s has not stopped the pod", p.Spec.NodeName)},
 		Detail: "the grace period of the pod ended " + words.Duration(p.Now().Sub(p.DeletionTimestamp.Time)) + " ago",
-		Fixes: []fix.Command{fix.Kubectl("", "describe node %s", p.Spec.NodeName).
+		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 			With("check the node, and then read the log of its kubelet")},
 	}
 }
@@ -106,8 +106,8 @@ func whyStillStopping(p subject.Pod) *finding.Finding {
 		return found
 	}
 	found.Fixes = []fix.Command{
-		fix.Kubectl(p.Namespace, "logs %s --all-containers --tail=20", p.Name).With("may show what the pod waits for"),
-		fix.Kubectl(p.Namespace, "delete pod %s --grace-period=1", p.Name).
+		fix.Look(p.Namespace, "logs %s --all-containers --tail=20", p.Name).With("may show what the pod waits for"),
+		fix.Change(p.Namespace, "delete pod %s --grace-period=1", p.Name).
 			With("this kills the containers before they have shut down, so they may lose data"),
 	}
 	return found

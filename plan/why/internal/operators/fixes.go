@@ -47,7 +47,7 @@ func forOwner(cluster *subject.Cluster, command fix.Command) fix.Command {
 	if !command.NoteIsAboutCommand {
 		note = words.Sentences(note, command.Note)
 	}
-	return fix.Kubectl(owner.Namespace, "edit %s", owner).With("%s", note)
+	return fix.Edit(owner).With("%s", note)
 }
 
 // edited returns the built-in object whose spec a command changes, nil if there is none.

@@ -166,7 +166,7 @@ func (o Owner) LacksPods() *finding.Finding {
 		return nil
 	}
 	if lacking := lackingPods(o.cluster, o.object, o.parts); lacking != "" {
-		return finding.Unknown(lacking, fix.Kubectl(o.ref.Namespace, "get pods"))
+		return finding.Unknown(lacking, fix.Look(o.ref.Namespace, "get pods"))
 	}
 	return nil
 }
@@ -196,7 +196,7 @@ func (o Owner) ReportsNoFailure() *finding.Finding {
 		}
 	}
 	return finding.Unknown(statement,
-		fix.Kubectl(o.ref.Namespace, "describe %s", o.ref))
+		fix.Look(o.ref.Namespace, "describe %s", o.ref))
 }
 
 // lackingPods says that an owner without workloads asks for more pods than the input has. The

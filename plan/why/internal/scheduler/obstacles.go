@@ -53,7 +53,7 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 			Cause: fmt.Sprintf("there is not enough free storage for PVC %s on %s",
 				strings.Join(p.Claims(), " or "), o.where()),
 			Fixes: []fix.Command{
-				fix.Kubectl("", "get csistoragecapacities -A").
+				fix.Look("", "get csistoragecapacities -A").
 					With("shows the free capacity. Free some storage, or create a smaller PVC"),
 			},
 		}
@@ -62,7 +62,7 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 			Reason: reasons.VolumeInUse,
 			Cause:  "only one pod may use the volume, and another pod is using it",
 			Fixes: []fix.Command{
-				fix.Kubectl(p.Namespace, "describe pvc").With("the line Used By shows which pod uses the PVC"),
+				fix.Look(p.Namespace, "describe pvc").With("the line Used By shows which pod uses the PVC"),
 			},
 		})
 	case scheduling.AttachLimit:
@@ -70,7 +70,7 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 			Reason: reasons.InsufficientResources,
 			Cause:  "the limit of attached volumes is reached on " + o.where(),
 			Fixes: []fix.Command{
-				fix.Kubectl("", "get csinodes -o yaml").With("allocatable.count shows the limit of each node"),
+				fix.Look("", "get csinodes -o yaml").With("allocatable.count shows the limit of each node"),
 			},
 		}
 	case scheduling.NoFreeDevice:
@@ -78,15 +78,15 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 			Reason: reasons.InsufficientResources,
 			Cause:  "no device is free for the ResourceClaims of the pod on " + o.where(),
 			Fixes: []fix.Command{
-				fix.Kubectl(p.Namespace, "get resourceclaims"),
-				fix.Kubectl("", "get resourceslices"),
+				fix.Look(p.Namespace, "get resourceclaims"),
+				fix.Look("", "get resourceslices"),
 			},
 		}
 	}
 	return finding.Finding{
 		Reason: reasons.FailedScheduling,
 		Cause:  fmt.Sprintf("the scheduler rejects %s: %s", o.where(), words.Quoted(o.message)),
-		Fixes:  []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)},
+		Fixes:  []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 	}
 }
 
@@ -103,12 +103,12 @@ func whyCordoned(o obstacle) finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.NodeCordoned,
 		Cause:  o.where() + words.IsOrAre(o.count) + "cordoned",
-		Fixes:  []fix.Command{fix.Kubectl("", "get nodes")},
+		Fixes:  []fix.Command{fix.Look("", "get nodes")},
 	}
 	if len(o.nodes) > 0 {
 		found.Culprit = plan.RefTo(o.nodes[0])
 		found.Fixes = []fix.Command{
-			fix.Kubectl("", "uncordon %s", o.nodes[0].Name).With("run this if the maintenance of the node is over"),
+			fix.Change("", "uncordon %s", o.nodes[0].Name).With("run this if the maintenance of the node is over"),
 		}
 	}
 	if len(o.nodes) > 1 {
@@ -121,11 +121,11 @@ func whyCordoned(o obstacle) finding.Finding {
 func (p pendingPod) whyNoRoom(o obstacle) finding.Finding {
 	requested := nodematch.Requests(&p.Spec)[o.resource]
 	where := o.where()
-	look := fix.Kubectl("", "describe nodes").
+	look := fix.Look("", "describe nodes").
 		With("shows the requests of all pods. Lower the largest requests, or add a node")
 	if node := p.target(); node != "" {
 		where = "node " + node
-		look = fix.Kubectl("", "describe node %s", node).
+		look = fix.Look("", "describe node %s", node).
 			With("shows the requests of the pods on this node. Lower them or move pods away, because a DaemonSet pod cannot use another node")
 	}
 	found := finding.Finding{
@@ -223,14 +223,14 @@ func (p pendingPod) whyNoPort(o obstacle) finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.HostPortConflict,
 		Cause:  fmt.Sprintf("hostPort %s is in use on %s", strings.Join(ports, " or "), o.where()),
-		Fixes: append([]fix.Command{fix.Kubectl("", "get pods -A -o wide").
+		Fixes: append([]fix.Command{fix.Look("", "get pods -A -o wide").
 			With("shows the node of each pod. Two pods on one node cannot use the same hostPort")},
 			p.Correct("use another hostPort")...),
 	}
 	if pod := o.blocker(); pod != nil && p.Workload != nil && p.Cluster.Examine(pod).Workload == p.Workload {
 		found.Cause += " by another pod of this workload"
 		found.Add("each replica needs a node of its own")
-		found.Fixes[0] = fix.Kubectl("", "get nodes").With("add a node, or run fewer replicas")
+		found.Fixes[0] = fix.Look("", "get nodes").With("add a node, or run fewer replicas")
 	} else if pod != nil {
 		found.Cause = fmt.Sprintf("%s by pod %s/%s", found.Cause, pod.Namespace, pod.Name)
 		found.Culprit = plan.RefTo(pod)
@@ -247,7 +247,7 @@ func hostPorts(pod *corev1.Pod) (numbers []string) {
 
 func (p pendingPod) whyAvoided(o obstacle) finding.Finding {
 	found := finding.Finding{Reason: reasons.PodAntiAffinityConflict}
-	look := fix.Kubectl("", "get pods -A -o wide --show-labels").
+	look := fix.Look("", "get pods -A -o wide --show-labels").
 		With("find the conflicting pods by their labels. Move those pods, or add a node")
 	if o.rule == scheduling.AntiAffinityOfOthers {
 		found.Cause, found.Fixes = "the anti-affinity of other pods excludes "+o.where(), []fix.Command{look}
@@ -267,7 +267,7 @@ func (p pendingPod) whyAvoided(o obstacle) finding.Finding {
 		(blocker == nil || p.Cluster.Examine(blocker).Workload == p.Workload) {
 		found.Cause = "pod anti-affinity allows one pod per " + strings.Join(keys, " and ")
 		found.Add("this rule excludes %s, because other pods of this workload are already there", o.where())
-		look = fix.Kubectl("", "get nodes").With("add a node, or run fewer replicas")
+		look = fix.Look("", "get nodes").With("add a node, or run fewer replicas")
 	}
 	found.Fixes = append([]fix.Command{look}, p.Correct("change the anti-affinity from required to preferred")...)
 	return found
@@ -293,7 +293,7 @@ func (p pendingPod) whyAlone(o obstacle) finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.PodAffinityUnmet,
 		Cause:  "podAffinity is not met on " + o.where(),
-		Fixes: append([]fix.Command{fix.Kubectl("", "get pods -A -o wide --show-labels")},
+		Fixes: append([]fix.Command{fix.Look("", "get pods -A -o wide --show-labels")},
 			p.Correct("correct the podAffinity")...),
 	}
 	if p.Spec.Affinity == nil || p.Spec.Affinity.PodAffinity == nil ||
@@ -347,7 +347,7 @@ func (p pendingPod) whyNotSpread(o obstacle) finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.TopologySpreadUnmet,
 		Cause:  fmt.Sprintf("%s would violate topologySpreadConstraints (%s)", o.where(), shortLabel(key)),
-		Fixes: append([]fix.Command{fix.Kubectl("", "get nodes -L %s", cmp.Or(key, corev1.LabelTopologyZone))},
+		Fixes: append([]fix.Command{fix.Look("", "get nodes -L %s", cmp.Or(key, corev1.LabelTopologyZone))},
 			p.Correct("use whenUnsatisfiable: ScheduleAnyway")...),
 	}
 	if o.rule == scheduling.TopologyLabelMissing {

@@ -52,7 +52,7 @@ func whyNotScheduled(p subject.Pod) *finding.Finding {
 			Reason: reasons.SchedulingGated,
 			Cause:  fmt.Sprintf("the scheduling gate %s has not been removed", p.Spec.SchedulingGates[0].Name),
 			Detail: words.Reported(scheduled.Message), Fixes: []fix.Command{
-				fix.Kubectl(p.Namespace, "describe pod %s", p.Name),
+				fix.Look(p.Namespace, "describe pod %s", p.Name),
 			},
 		}
 	case scheduled.Status != corev1.ConditionFalse, strings.Contains(scheduled.Message, "binding volumes: "):
@@ -62,7 +62,7 @@ func whyNotScheduled(p subject.Pod) *finding.Finding {
 				Cause: fmt.Sprintf("the new volume of PVC %s is not reachable from the node that was chosen for the pod",
 					strings.Join(p.Claims(), " or ")),
 				Detail: words.Reported(scheduled.Message),
-				Fixes: []fix.Command{fix.Kubectl("", "get storageclasses").
+				Fixes: []fix.Command{fix.Look("", "get storageclasses").
 					With("use a StorageClass with volumeBindingMode WaitForFirstConsumer, which creates the volume where the pod runs")},
 			}
 		}
@@ -79,7 +79,7 @@ func whyNotScheduled(p subject.Pod) *finding.Finding {
 			Reason: reasons.FailedScheduling,
 			Cause:  "the scheduler has an internal error for this pod" + words.Saying(problem),
 			Detail: words.Reported(scheduled.Message),
-			Fixes: append([]fix.Command{fix.Kubectl("kube-system", "logs -l component=kube-scheduler --tail=20").
+			Fixes: append([]fix.Command{fix.Look("kube-system", "logs -l component=kube-scheduler --tail=20").
 				With("shows the error. More nodes do not help. If the pod has several ResourceClaims, try a single ResourceClaim. Otherwise upgrade Kubernetes")},
 				p.EditTemplate()...),
 		}
@@ -92,7 +92,7 @@ func whyNotScheduled(p subject.Pod) *finding.Finding {
 			Reason: reasons.ReferenceNotFound,
 			Cause:  "the pod gets no ResourceClaim" + words.Saying(words.Brief(event.Message)),
 			Detail: words.Reported(event.Message),
-			Fixes: []fix.Command{fix.Kubectl(p.Namespace, "get resourceclaimtemplates").
+			Fixes: []fix.Command{fix.Look(p.Namespace, "get resourceclaimtemplates").
 				With(fix.CreateOrRename, "ResourceClaimTemplate")},
 		}
 	}
@@ -125,7 +125,7 @@ func whyNotScheduled(p subject.Pod) *finding.Finding {
 			Reason: reasons.FailedScheduling,
 			Cause:  fmt.Sprintf("%s cannot schedule the pod%s", name, words.Saying(words.Brief(scheduled.Message))),
 			Detail: words.Reported(scheduled.Message),
-			Fixes:  []fix.Command{fix.Kubectl(p.Namespace, "describe pod %s", p.Name)},
+			Fixes:  []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 		}
 	}
 	return whyNoNode(p, scheduled.Message)
@@ -140,12 +140,12 @@ func whyNotLookedAt(p subject.Pod) *finding.Finding {
 	}
 	if name := p.Spec.SchedulerName; name != "" && name != corev1.DefaultSchedulerName {
 		found.Cause = fmt.Sprintf("scheduler %s has not processed the pod%s", name, p.ForSoLong())
-		found.Fixes = append([]fix.Command{fix.Kubectl("", "get deploy -A").
+		found.Fixes = append([]fix.Command{fix.Look("", "get deploy -A").
 			With("check that this scheduler is running")},
 			p.Correct("remove schedulerName, or start this scheduler")...)
 	} else {
 		found.Cause = "kube-scheduler has not processed the pod" + p.ForSoLong()
-		found.Fixes = []fix.Command{fix.Kubectl("kube-system", "get pods -l component=kube-scheduler")}
+		found.Fixes = []fix.Command{fix.Look("kube-system", "get pods -l component=kube-scheduler")}
 		if nodes.BlameComponent(p.Cluster, found, "kube-scheduler") {
 			return found
 		}

@@ -41,9 +41,9 @@ func Endpoints(cluster *subject.Cluster, service *corev1.Service) *finding.Findi
 					fmt.Sprintf("pod %s became ready %s, but is not a ready endpoint", e.Pod.Name, cluster.Ago(since)),
 				},
 				Fixes: []fix.Command{
-					fix.Kubectl(service.Namespace, "get endpointslices -l %s=%s",
+					fix.Look(service.Namespace, "get endpointslices -l %s=%s",
 						discoveryv1.LabelServiceName, service.Name),
-					fix.Kubectl("kube-system", "get pods -l component=kube-controller-manager").
+					fix.Look("kube-system", "get pods -l component=kube-controller-manager").
 						With("check that kube-controller-manager is running"),
 				},
 			}

@@ -32,7 +32,7 @@ var bindings = []subject.Row{
 					Reason: reasons.NoMatchingVolume,
 					Cause:  fmt.Sprintf(`no volume matches PVC %s. The PVC sets storageClassName: "", which turns dynamic provisioning off`, match[1]),
 					Fixes: []fix.Command{
-						fix.Kubectl("", "get pv").
+						fix.Look("", "get pv").
 							With("lists the volumes. Create a matching volume, or recreate the PVC with a StorageClass"),
 					},
 				}
@@ -48,8 +48,8 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("StorageClass %s provisions no volumes, and no PersistentVolume matches PVC %s",
 					className(p, match[1]), match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "get pv").
-					With("look for an Available volume that has this StorageClass and is large enough"), fix.Kubectl(p.Namespace,
+				Fixes: []fix.Command{fix.Look("", "get pv").
+					With("look for an Available volume that has this StorageClass and is large enough"), fix.Look(p.Namespace,
 					"describe pvc %s", match[1])},
 			}
 		}),
@@ -65,7 +65,7 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("provisioner %s has not created a volume for PVC %s", match[2], match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get pods -A").With("check that the provisioner is installed and running"),
+					fix.Look("", "get pods -A").With("check that the provisioner is installed and running"),
 				},
 			}
 		}),
@@ -82,8 +82,8 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("volume %s does not match PVC %s: %s", match[2], match[1], words.Quoted(match[3])),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "describe pv %s", match[2]),
-					fix.Kubectl(p.Namespace, "describe pvc %s", match[1]),
+					fix.Look("", "describe pv %s", match[2]),
+					fix.Look(p.Namespace, "describe pvc %s", match[1]),
 				},
 			}
 		}),
@@ -99,7 +99,7 @@ var bindings = []subject.Row{
 				Cause: fmt.Sprintf("StorageClass %s cannot provision %s volumes, but PVC %s requests this access mode",
 					className(p, match[1]), strings.Join(modes, ", "), match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get storageclasses").
+					fix.Look("", "get storageclasses").
 						With("lists the StorageClasses. Recreate the PVC with another StorageClass or access mode"),
 				},
 			}
@@ -109,7 +109,7 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("volume %s is bound to another PVC, but PVC %s names this volume",
 					match[2], match[1]),
-				Fixes: []fix.Command{fix.Kubectl("", "describe pv %s", match[2]).
+				Fixes: []fix.Command{fix.Look("", "describe pv %s", match[2]).
 					With("if the other PVC was deleted and will not return, remove spec.claimRef from the volume")},
 			}
 		}),
@@ -119,7 +119,7 @@ var bindings = []subject.Row{
 				Cause: fmt.Sprintf("the cloud quota is exceeded, so PVC %s gets no volume%s",
 					match[1], words.Saying(match[2])),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get pv").
+					fix.Look("", "get pv").
 						With("delete unused volumes, or ask the cloud provider for a higher quota"),
 				},
 			}
@@ -131,7 +131,7 @@ var bindings = []subject.Row{
 				Cause: fmt.Sprintf("the CSI driver lacks an IAM permission, so PVC %s gets no volume: %s",
 					match[1], words.Quoted(match[2])),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get pods -A").
+					fix.Look("", "get pods -A").
 						With("find the CSI controller, and grant the permission to its IAM role"),
 				},
 			}
@@ -142,7 +142,7 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("the CSI driver does not answer in time, so PVC %s gets no volume", match[1]),
 				Fixes: []fix.Command{
-					fix.Kubectl("", "get pods -A").
+					fix.Look("", "get pods -A").
 						With("find the CSI controller, and check that it can reach the storage system"),
 				},
 			}
@@ -150,7 +150,7 @@ var bindings = []subject.Row{
 	subject.Soon(reasons.ClaimPending, `^(\S+)$`, func(p subject.Pod, match []string) finding.Finding {
 		return finding.Finding{
 			Cause: fmt.Sprintf("PVC %s has no volume yet", match[1]),
-			Fixes: []fix.Command{fix.Kubectl(p.Namespace, "describe pvc %s", match[1])},
+			Fixes: []fix.Command{fix.Look(p.Namespace, "describe pvc %s", match[1])},
 		}
 	}),
 	subject.Soon(reasons.ProvisioningFailed, `^(\S+) (.+)`, func(p subject.Pod, match []string) finding.Finding {
@@ -172,10 +172,10 @@ func className(p subject.Pod, claim string) string {
 // classOf shows what the StorageClass of a claim asks the volume driver for.
 func classOf(p subject.Pod, claim string) (help []fix.Command) {
 	if class := className(p, claim); class != "" {
-		help = append(help, fix.Kubectl("", "describe storageclass %s", class).
+		help = append(help, fix.Look("", "describe storageclass %s", class).
 			With("check that the CSI driver supports these parameters"))
 	}
-	return append(help, fix.Kubectl(p.Namespace, "describe pvc %s", claim))
+	return append(help, fix.Look(p.Namespace, "describe pvc %s", claim))
 }
 
 // lastOf returns the last event of a claim that has one of the reasons, nil if there is none.
@@ -235,7 +235,7 @@ func classNotFound(claim, class string) finding.Finding {
 	return finding.Finding{
 		Reason: reasons.StorageClassNotFound,
 		Cause:  fmt.Sprintf("StorageClass %s of PVC %s does not exist", class, claim),
-		Fixes: []fix.Command{fix.Kubectl("", "get storageclasses").
+		Fixes: []fix.Command{fix.Look("", "get storageclasses").
 			With("lists the StorageClasses. Create the missing StorageClass, or recreate the PVC with an existing StorageClass")},
 	}
 }
@@ -244,7 +244,7 @@ func noDefaultClass(claim string) finding.Finding {
 	return finding.Finding{
 		Reason: reasons.StorageClassNotFound,
 		Cause:  fmt.Sprintf("PVC %s names no StorageClass, and the cluster has no default StorageClass", claim),
-		Fixes: []fix.Command{fix.Kubectl("", "get storageclasses").
+		Fixes: []fix.Command{fix.Look("", "get storageclasses").
 			With("lists the StorageClasses. Mark a StorageClass as the default, or recreate the PVC with a storageClassName")},
 	}
 }
@@ -259,7 +259,7 @@ func addOutdatedClaim(p subject.Pod, found *finding.Finding, claim *corev1.Persi
 		if class := scheduling.ClassName(&template); claim.Name == template.Name+"-"+p.Name && class != "" &&
 			class != scheduling.ClassName(claim) {
 			found.Add("volumeClaimTemplates now names StorageClass %s, but a StatefulSet does not update existing PVCs", class)
-			found.Fixes = []fix.Command{fix.Kubectl(p.Namespace, "delete pvc/%s pod/%s", claim.Name, p.Name).
+			found.Fixes = []fix.Command{fix.Change(p.Namespace, "delete pvc/%s pod/%s", claim.Name, p.Name).
 				With("the PVC has no data yet. The StatefulSet recreates the PVC and the pod")}
 		}
 	}

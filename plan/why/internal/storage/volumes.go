@@ -74,8 +74,8 @@ func whyNoMatch(p subject.Pod, claim *corev1.PersistentVolumeClaim) *finding.Fin
 		Cause:  fmt.Sprintf("volume %s does not match PVC %s: %s", volume.Name, claim.Name, problems[0]),
 		Facts:  problems[1:],
 		Fixes: []fix.Command{
-			fix.Kubectl("", "describe pv %s", volume.Name).With("create a volume that matches, or recreate the PVC"),
-			fix.Kubectl(claim.Namespace, "describe pvc %s", claim.Name),
+			fix.Look("", "describe pv %s", volume.Name).With("create a volume that matches, or recreate the PVC"),
+			fix.Look(claim.Namespace, "describe pvc %s", claim.Name),
 		},
 	}
 	if len(closest) == 1 && closest[0].Key == "claimRef" {
@@ -147,14 +147,14 @@ func WhyHeldElsewhere(p subject.Pod, volume, user string) finding.Finding {
 		found.Add(subject.KeepsOldPods)
 	case user != "":
 		found.Cause = fmt.Sprintf("the volume is in use on another node, by pod %s (Multi-Attach)", user)
-		found.Fixes = []fix.Command{fix.Kubectl(p.Namespace, "get pod %s -o wide", user)}
+		found.Fixes = []fix.Command{fix.Look(p.Namespace, "get pod %s -o wide", user)}
 	case holder != nil:
 		found.Cause = fmt.Sprintf("the volume is still attached to node %s (Multi-Attach)", holder.Name)
-		found.Culprit, found.Fixes = plan.RefTo(holder), []fix.Command{fix.Kubectl("", "describe node %s", holder.Name)}
+		found.Culprit, found.Fixes = plan.RefTo(holder), []fix.Command{fix.Look("", "describe node %s", holder.Name)}
 	default:
 		found.Cause = fmt.Sprintf("volume %s is still in use on another node", volume)
 		found.Fixes = []fix.Command{
-			fix.Kubectl("", "get volumeattachments").With("shows which node holds volume %s", volume),
+			fix.Look("", "get volumeattachments").With("shows which node holds volume %s", volume),
 		}
 	}
 	return found

@@ -43,7 +43,7 @@ func (p Pod) Undo() []fix.Command {
 	if len(old) == 0 {
 		return nil
 	}
-	command := fix.Kubectl(p.Namespace, "rollout undo %s", plan.RefTo(p.Workload))
+	command := fix.ChangeSpec("rollout undo", plan.RefTo(p.Workload))
 	history := workloads.History(p.Workload, p.Cluster.List("ReplicaSet", p.Namespace))
 	for i, revision := range slices.Backward(history) {
 		runs := func(pod *corev1.Pod) bool { return metav1.GetControllerOfNoCopy(pod).Name == revision.Name }
@@ -57,7 +57,7 @@ func (p Pod) Undo() []fix.Command {
 	command.Note = "this rolls back to the revision that still has ready pods"
 	command.NoteIsAboutCommand = true
 	if p.Workload.(*appsv1.Deployment).Spec.Paused {
-		return []fix.Command{fix.Kubectl(p.Namespace, "rollout resume %s", plan.RefTo(p.Workload)).
+		return []fix.Command{fix.ChangeSpec("rollout resume", plan.RefTo(p.Workload)).
 			With("run this first, because a paused Deployment cannot be rolled back"), command}
 	}
 	return []fix.Command{command}
@@ -65,9 +65,7 @@ func (p Pod) Undo() []fix.Command {
 
 // EditTemplate returns the commands with which a person edits the template of the pod.
 func (p Pod) EditTemplate() []fix.Command {
-	return p.changeTemplate(func(workload plan.Ref) fix.Command {
-		return fix.Kubectl(p.Namespace, "edit %s", workload)
-	})
+	return p.changeTemplate(fix.Edit)
 }
 
 // SetMemoryLimit returns the commands that give the container another memory limit.
@@ -77,7 +75,7 @@ func (p Pod) SetMemoryLimit(limit string) []fix.Command {
 		return p.Correct("raise the memory limit in spec.resources of the pod, and any limit of the container")
 	}
 	return p.changeTemplate(func(workload plan.Ref) fix.Command {
-		return fix.Kubectl(p.Namespace, "set resources %s -c %s --limits=memory=%s", workload, p.Container.Name, limit)
+		return fix.ChangeSpec("set resources", workload, "-c", p.Container.Name, "--limits=memory="+limit)
 	})
 }
 
@@ -103,7 +101,7 @@ func (p Pod) changeTemplate(change func(workload plan.Ref) fix.Command) []fix.Co
 	commands := []fix.Command{change(workload)}
 	var again []fix.Command
 	if p.Name != p.Workload.GetName() { // else the pod does not exist yet
-		again = []fix.Command{fix.Kubectl(p.Namespace, "delete pod %s", p.Name).
+		again = []fix.Command{fix.Change(p.Namespace, "delete pod %s", p.Name).
 			With("run this after the template is corrected, so that the pod is recreated from the new template")}
 	}
 	switch w := p.Workload.(type) {
@@ -114,7 +112,7 @@ func (p Pod) changeTemplate(change func(workload plan.Ref) fix.Command) []fix.Co
 		if job == nil {
 			return commands
 		}
-		next := fix.Kubectl(p.Namespace, "delete job %s", job.Name).
+		next := fix.Change(p.Namespace, "delete job %s", job.Name).
 			With("the next run uses the current template of the CronJob")
 		if p.HasOldJobTemplate() {
 			return []fix.Command{next} // it is corrected already
@@ -131,8 +129,7 @@ func (p Pod) changeTemplate(change func(workload plan.Ref) fix.Command) []fix.Co
 	case *appsv1.StatefulSet:
 		rolling, index := w.Spec.UpdateStrategy.RollingUpdate, IndexIn(w, p.Name)
 		if rolling != nil && index < ptr.Deref(rolling.Partition, 0) { // a new pod would get the old template again
-			lower := fix.Kubectl(p.Namespace, "patch %s -p %s",
-				workload, fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}`, index))
+			lower := fix.ChangeSpec("patch", workload, "-p", fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}`, index))
 			if p.Labels[appsv1.ControllerRevisionHashLabelKey] == w.Status.UpdateRevision {
 				commands = append(commands, lower)
 			} else {
@@ -152,11 +149,11 @@ func (p Pod) changeTemplate(change func(workload plan.Ref) fix.Command) []fix.Co
 func (p Pod) changeOwner(change func(workload plan.Ref) fix.Command) fix.Command {
 	owner := metav1.GetControllerOfNoCopy(p.Pod)
 	if IsStatic(p.Pod) {
-		return fix.Kubectl(p.Namespace, "get pod %s -o yaml", p.Name).
+		return fix.Look(p.Namespace, "get pod %s -o yaml", p.Name).
 			With("this is a static pod. Correct its manifest file on node %s", p.Spec.NodeName)
 	}
 	if owner == nil {
-		return fix.Kubectl(p.Namespace, "get pod %s -o yaml", p.Name).
+		return fix.Look(p.Namespace, "get pod %s -o yaml", p.Name).
 			With("to change the pod, correct this manifest, delete the pod, and create it again")
 	}
 	ref := RefOf(*owner, p.Namespace)
@@ -164,7 +161,7 @@ func (p Pod) changeOwner(change func(workload plan.Ref) fix.Command) fix.Command
 		ref = deployment
 	}
 	if name, isIt := strings.CutSuffix(owner.Name, "-"+p.Labels["rollouts-pod-template-hash"]); isIt { // Argo Rollouts
-		return fix.Kubectl(p.Namespace, "edit rollout.argoproj.io/%s", name)
+		return fix.Change(p.Namespace, "edit rollout.argoproj.io/%s", name)
 	}
 	switch {
 	case kinds.IsWorkload(ref) && ref.Kind == "Job":
@@ -175,7 +172,7 @@ func (p Pod) changeOwner(change func(workload plan.Ref) fix.Command) fix.Command
 	if top, isManaged := p.Cluster.Manager(p.Pod); isManaged {
 		ref = top
 	}
-	return fix.Kubectl(ref.Namespace, "edit %s", ref).
+	return fix.Edit(ref).
 		With("the %s creates the pods, so editing a pod does not help", ref.Kind)
 }
 
@@ -219,7 +216,7 @@ func (p Pod) MakeRoom() []fix.Command {
 	}
 	const strategy = `{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}`
 	return []fix.Command{
-		fix.Kubectl(p.Namespace, "patch %s --type=merge -p %s", plan.RefTo(p.Workload), strategy).
+		fix.ChangeSpec("patch", plan.RefTo(p.Workload), "--type=merge", "-p", strategy).
 			With("%s", price),
 	}
 }
