@@ -125,7 +125,10 @@ var refusals = []subject.Row{
 	subject.On(reasons.FailedCreate,
 		`resources\.requests: Invalid value: "([^"]+)": must be less than or equal to (\S+) limit(?: of ([^\s,\]]+))?`,
 		func(p subject.Pod, match []string) finding.Finding {
-			limit := strings.TrimSuffix("its limit of "+match[3], " of ")
+			limit := "its limit"
+			if match[3] != "" {
+				limit += " of " + match[3]
+			}
 			if !hasLimit(p, match[2]) {
 				return finding.Finding{
 					Reason: reasons.LimitRangeViolated,

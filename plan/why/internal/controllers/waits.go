@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -121,7 +122,8 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 			found.Cause = fmt.Sprintf("ttlSecondsAfterFinished cannot delete Job %s, because the status of the Job has no finish time", wait.Delete.Name)
 		}
 	case wait.Selector != "":
-		_, revision, _ := strings.Cut(wait.Selector, "=")
+		selected, _ := labels.ConvertSelectorToLabelsMap(wait.Selector) // the planner has made it
+		revision := selected[appsv1.StatefulSetRevisionLabel]
 		found.Cause = "delete all pods of revision " + revision + " so that the update can continue"
 		found.Facts = []string{keepsUnreadyPods}
 		help = fix.Change(owner.Namespace, "delete %s -l %s", strings.ToLower(wait.Delete.Kind), wait.Selector)

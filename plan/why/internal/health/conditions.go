@@ -117,19 +117,32 @@ func (c Condition) isBad() bool {
 // failure finds the names of conditions and reasons that report a failure, whatever the kind is.
 var failure = regexp.MustCompile(`^(?:Failed|Invalid|Missing)|(?:Failed|Failure|Error|NotFound)$`)
 
-// Remarks returns what the other conditions of an object say. Their meaning is unknown, but a
-// person can read them. Those that are not true come first.
-func Remarks(obj plan.Object) []string {
-	var notTrue, others []string
+// Remarks returns the other conditions of an object that have a message. Their meaning is unknown,
+// but a person can read them. Those that are not true come first.
+func Remarks(obj plan.Object) []Condition {
+	var notTrue, others []Condition
 	for _, c := range Conditions(obj) {
 		good, _ := c.meaning()
 		switch {
 		case c.Message == "" || c.Status == good || c.isBad() || c.Type == "Progressing":
 		case c.Status == "true":
-			others = append(others, c.Type+words.SayingBegin(c.Message))
+			others = append(others, c)
 		default:
-			notTrue = append(notTrue, c.Type+"="+c.Status+words.SayingBegin(c.Message))
+			notTrue = append(notTrue, c)
 		}
 	}
 	return append(notTrue, others...)
+}
+
+// Quote lists conditions with their messages.
+func Quote(conditions []Condition) string {
+	var quotes []string
+	for _, c := range conditions {
+		name := c.Type
+		if c.Status != "true" {
+			name += "=" + c.Status
+		}
+		quotes = append(quotes, name+words.SayingBegin(c.Message))
+	}
+	return words.List(quotes)
 }

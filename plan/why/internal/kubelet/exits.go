@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,56 +21,49 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// exits are the ways in which a container ends again and again. The message is "REASON CODE", for
-// example "OOMKilled 137".
-var exits = []subject.Row{
-	subject.On(reasons.OOMKilled, `^OOMKilled`, func(p subject.Pod, _ []string) finding.Finding {
-		return whyOutOfMemory(p)
-	}),
-	subject.Soon(reasons.ContainerRuntimeUnavailable, `^(?:ContainerStatus)?Unknown`,
-		func(p subject.Pod, _ []string) finding.Finding {
-			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has lost %s. The node or its container runtime was restarted",
-					p.Spec.NodeName, p.Who()),
-				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
-			}
-		}),
-	subject.Soon(reasons.CrashLoopBackOff, `^Completed|^\S* ?0$`, func(p subject.Pod, _ []string) finding.Finding {
-		return finding.Finding{
-			Cause: fmt.Sprintf("%s exits with code 0, but restartPolicy Always restarts the container", p.Who()),
-			Fixes: append(previousLogs(p), p.EditTemplate()...),
+// whyExited says what the reason and the exit code of a container mean.
+func whyExited(p subject.Pod, crash *corev1.ContainerStateTerminated) *finding.Finding {
+	if crash.Reason == "OOMKilled" {
+		found := whyOutOfMemory(p)
+		found.Reason = reasons.OOMKilled
+		return &found
+	}
+	found := &finding.Finding{Reason: reasons.CrashLoopBackOff, Fixes: previousLogs(p), Transient: p.IsYoung()}
+	describeNode := fix.Look("", "describe node %s", p.Spec.NodeName)
+	switch {
+	case isLost(crash):
+		found.Reason, found.Fixes = reasons.ContainerRuntimeUnavailable, []fix.Command{describeNode}
+		found.Cause = fmt.Sprintf("node %s has lost %s. The node or its container runtime was restarted",
+			p.Spec.NodeName, p.Who())
+		if p.Spec.NodeName != "" {
+			found.Culprit = p.Ref("Node", p.Spec.NodeName)
 		}
-	}),
-	subject.Soon(reasons.CrashLoopBackOff, ` 137$`, func(p subject.Pod, _ []string) finding.Finding {
-		found := finding.Finding{
-			Cause: fmt.Sprintf("%s is killed (SIGKILL, exit code 137)", p.Who()),
-			Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
-				With("check whether the node is out of memory")}, previousLogs(p)...),
-		}
-		if limit := p.Container.Resources.Limits.Memory(); !limit.IsZero() { // the reason is OOMKilled only for the first process
+	case crash.Reason == "Completed" || crash.ExitCode == 0:
+		found.Cause = p.Who() + " exits with code 0, but restartPolicy Always restarts the container"
+		found.Fixes = append(found.Fixes, p.EditTemplate()...)
+	case crash.ExitCode == 137:
+		found.Cause = p.Who() + " is killed (SIGKILL, exit code 137)"
+		found.Fixes = slices.Insert(found.Fixes, 0, describeNode.With("check whether the node is out of memory"))
+		// The reason is OOMKilled only if the kernel has killed the first process.
+		if limit := p.Container.Resources.Limits.Memory(); !limit.IsZero() {
 			found.Add("the container has a memory limit of %s", limit)
 		}
-		return found
-	}),
-	subject.Soon(reasons.CrashLoopBackOff, ` (-?\d+)$`, func(p subject.Pod, match []string) finding.Finding {
-		meaning := ""
-		if exitCodes[match[1]] != "" {
-			meaning = " (" + exitCodes[match[1]] + ")"
+	default:
+		found.Cause = fmt.Sprintf("%s exits with code %d", p.Who(), crash.ExitCode)
+		if meaning := exitCodes[crash.ExitCode]; meaning != "" {
+			found.Cause += " (" + meaning + ")"
 		}
-		return finding.Finding{
-			Cause: fmt.Sprintf("%s exits with code %s%s", p.Who(), match[1], meaning),
-			Fixes: previousLogs(p),
-		}
-	}),
+	}
+	return found
 }
 
 // exitCodes are those that mean the same for all programs.
-var exitCodes = map[string]string{
-	"126": "command not executable", "127": "command not found", "132": "SIGILL: an instruction that the CPU lacks",
-	"134": "SIGABRT", "139": "SIGSEGV: segmentation fault", "143": "SIGTERM",
+var exitCodes = map[int32]string{
+	126: "command not executable", 127: "command not found", 132: "SIGILL: an instruction that the CPU lacks",
+	134: "SIGABRT", 139: "SIGSEGV: segmentation fault", 143: "SIGTERM",
 	// Windows
-	"-1073741510": "0xC000013A: terminated", "-1073741515": "0xC0000135: a DLL is missing",
-	"-1073741819": "0xC0000005: access violation",
+	-1073741510: "0xC000013A: terminated", -1073741515: "0xC0000135: a DLL is missing",
+	-1073741819: "0xC0000005: access violation",
 }
 
 // A container that has run for longStart has got over its start. After backoffReset its kubelet
@@ -162,7 +156,7 @@ func whyEnded(p subject.Pod, crash *corev1.ContainerStateTerminated, times int32
 	if found := whyOtherProcessor(p, crash); found != nil && complaint == "" {
 		return found
 	}
-	found := subject.Recognize(exits, p, fmt.Sprintf("%s %d", cmp.Or(crash.Reason, "Error"), crash.ExitCode))
+	found := whyExited(p, crash)
 	found.Detail = exit(crash, times)
 	found.Fixes = append(found.Fixes, p.Undo()...)
 	if complaint != "" && crash.Reason != "OOMKilled" && crash.Reason != "ContainerStatusUnknown" {

@@ -34,6 +34,9 @@ func (a address) String() string { return strings.TrimSuffix(a.host+":"+a.port, 
 
 const inCommand = "the command"
 
+// clusterDNS is the address that each lookup of a name depends on.
+var clusterDNS = address{host: "kube-dns.kube-system.svc", Source: "DNS"}
+
 const hostPattern = `[a-z](?:[a-z0-9.-]*[a-z0-9])?`
 
 var (
@@ -259,14 +262,14 @@ func AddDependency(p subject.Pod, found *finding.Finding) {
 		named = configured
 	}
 	if NoSuchHost.MatchString(last) {
-		named, isCause = append(named, address{host: "kube-dns.kube-system.svc", Source: "DNS"}), isCause ||
-			len(named) == 0
+		isCause = isCause || len(named) == 0
+		named = append(named, clusterDNS)
 	}
 	for _, a := range named {
 		broken := cmp.Or(WhyUnreachable(p, a), whyUnpublished(p, a, last))
 		// Many programs have addresses that they never use.
 		if broken == nil || p.Cluster.Get(broken.Object) == nil &&
-			(a.Source == "DNS" || !isCause && !complains && !isMistaken(p, a)) {
+			(a == clusterDNS || !isCause && !complains && !isMistaken(p, a)) {
 			continue
 		}
 		found.Steps = append(append(found.Steps,

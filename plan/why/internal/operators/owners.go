@@ -67,7 +67,7 @@ func Examine(cluster *subject.Cluster, ref plan.Ref, object plan.Object) Owner {
 	if object != nil {
 		o.own = cmp.Or(network.WhyNoBackend(cluster, object), signs.Trouble(cluster, object),
 			signs.Autoscaler(cluster, object))
-		o.remarks = words.List(health.Remarks(object))
+		o.remarks = health.Quote(health.Remarks(object))
 	}
 	return o
 }
@@ -102,7 +102,7 @@ func (o Owner) WhyPartFails() *finding.Finding {
 	}
 	said := o.remarks
 	if o.object != nil && found.Verdict == finding.Stuck { // beside a cause, reports of success only distract
-		said = words.List(words.Keep(health.Remarks(o.object), holdsBack.MatchString))
+		said = health.Quote(words.Keep(health.Remarks(o.object), holdsBack))
 	}
 	if said != "" {
 		found.Statement = words.Sentences(found.Statement, o.name()+" reports "+said)
@@ -335,5 +335,9 @@ func Urgency(a *finding.Finding) (sum int) {
 	return sum
 }
 
-// holdsBack matches a remark with which an operator says that it delays its work.
-var holdsBack = regexp.MustCompile(`(?i)defer|paus|suspend|block|wait|pending`)
+// holdsBack reports whether an operator says that it delays its work.
+func holdsBack(c health.Condition) bool {
+	return delay.MatchString(c.Type) || delay.MatchString(c.Message)
+}
+
+var delay = regexp.MustCompile(`(?i)defer|paus|suspend|block|wait|pending`)

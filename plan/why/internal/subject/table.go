@@ -28,7 +28,7 @@ var faultsOfNodes = []reasons.Reason{
 // no entry: correct words.Brief if it finds the wrong words. A cause needs an entry if its way out
 // is special, or if its words mislead. Add it to the table of whoever reports it, which stands in
 // the file of its name: unplaced (the scheduler), refusals (the API server), bindings (the
-// volumes), pulls, starts, mounts, exits, probes and ends (the kubelet). Then add a line to
+// volumes), pulls, starts, mounts, probes and ends (the kubelet). Then add a line to
 // testdata/messages.txt. A cause that the objects show needs no entry: compute it.
 type Row struct {
 	reason  reasons.Reason        // unless explain gives another
