@@ -52,8 +52,8 @@
 //	the planners      their decisions. The properties of a kind are stated in plan/plantest, in the
 //	                  files of that kind, and are run by the tests in the planner's folder
 //	internal/kube     the rest of Kubernetes, each rule once: scheduling (the rules of the
-//	                  scheduler, the kubelet, admission and eviction), apicheck (validation), and
-//	                  the tables of kinds and of references
+//	                  scheduler, the kubelet, admission and eviction), apicheck (validation),
+//	                  progress (kubectl rollout status), and the tables of kinds and of references
 //	internal/input    manifest (all file formats), patch, and release (what deploy tools do)
 //	the rest of plan  hosts, the simulation, forecasts and diagnoses
 //	internal/cli      the commands, each with its flags in one file, and the kubectl client

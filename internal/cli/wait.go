@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubeplan/kubeplan/internal/cli/grace"
+	"github.com/kubeplan/kubeplan/internal/cli/kubectl"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -76,13 +78,17 @@ func (w *waiter) isLate() bool {
 	return w.options.timeout > 0 && w.now().Sub(w.start) >= w.options.timeout
 }
 
-// refusal finds the errors of kubectl that waiting does not fix.
+// isRefusal reports whether kubectl has failed in a way that waiting does not fix.
+func isRefusal(err error) bool {
+	return errors.Is(err, kubectl.ErrNotInstalled) || err != nil && refusal.MatchString(err.Error())
+}
+
 var refusal = regexp.MustCompile(`Forbidden|forbidden|Unauthorized|must be logged in|getting credentials|` +
-	`not installed|context.* (does not exist|was not found)|no such file|error loading config`)
+	`context.* (does not exist|was not found)|no such file|error loading config`)
 
 // isLasting takes the error of a look, or nil, and reports whether another look is useless.
 func (w *waiter) isLasting(err error) bool {
-	isRefused := err != nil && refusal.MatchString(err.Error())
+	isRefused := isRefusal(err)
 	if !isRefused {
 		w.refusedSince = time.Time{}
 	} else if w.refusedSince.IsZero() {

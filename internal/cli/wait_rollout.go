@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/cli/grace"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/kube/progress"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -114,9 +114,6 @@ func hasFailed(workload plan.Object) bool {
 	return status.Err != nil && !status.Done
 }
 
-// waitingFor is the start of the sentences of "kubectl rollout status", which names the workload.
-var waitingFor = regexp.MustCompile(`^Waiting for [^:]*: `)
-
 func (r *awaitedRollout) statusLine() string {
 	switch {
 	case r.last == nil:
@@ -124,7 +121,7 @@ func (r *awaitedRollout) statusLine() string {
 	case r.object == nil:
 		return "was deleted"
 	}
-	status := workloads.Status(r.object)
+	status, _ := progress.Of(r.object)
 	switch {
 	case hasFailed(r.object):
 		return status.Err.Error()
@@ -137,8 +134,7 @@ func (r *awaitedRollout) statusLine() string {
 	case status.Done:
 		return r.rolledOutLine()
 	}
-	line := waitingFor.ReplaceAllString(strings.TrimSuffix(status.Message, "..."), "")
-	return strings.Replace(line, "Waiting", "waiting", 1)
+	return status.Brief
 }
 
 // rolledOutLine says so if somebody has rolled the workload back or forward meanwhile. That is no

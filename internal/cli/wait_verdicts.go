@@ -46,7 +46,7 @@ func (w *waiter) judge(r *awaitedRollout, readings map[string]*reading, isLast b
 	v := &verdict{rollout: r, state: r.state, isFinal: r.ref.Kind == "Job" && hasFailed(r.object)}
 	isCertain := isLast || v.isFinal
 	read, err := w.readNamespace(r, readings, isLast)
-	if err != nil && (isCertain || refusal.MatchString(err.Error())) {
+	if err != nil && (isCertain || isRefusal(err)) {
 		// The user may read the workload, but not its pods. The status can still end the wait.
 		w.say(r, "cause", "kubeplan cannot look for the cause. Error: "+err.Error())
 		if isCertain || hasFailed(r.object) {
@@ -185,7 +185,7 @@ func (w *waiter) checkContainers(r *awaitedRollout, isLast bool) error {
 	switch {
 	case err == nil:
 		r.isDone = w.haveContainersLasted(r, &reading{cluster, began}, isLast)
-	case isLast || refusal.MatchString(err.Error()): // then the status has to decide
+	case isLast || isRefusal(err): // then the status has to decide
 		r.isDone = !r.containers.HasCrashed
 	default:
 		return err

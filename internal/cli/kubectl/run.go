@@ -43,6 +43,9 @@ func (r *Runner) StopAt(deadline time.Time) {
 	r.deadline = deadline
 }
 
+// ErrNotInstalled says that the PATH has no kubectl.
+var ErrNotInstalled = errors.New("kubectl is not installed: install it, or give the objects with --from FILE")
+
 // Run is a [Client]. The first request runs alone and has the terminal, so that a login plugin asks
 // only once, and the user sees it.
 func (r *Runner) Run(stdin []byte, args ...string) (output []byte, err error) {
@@ -82,7 +85,7 @@ func (r *Runner) run(stdin []byte, mayPrompt bool, args []string) ([]byte, error
 	case err == nil || errors.Is(err, exec.ErrWaitDelay):
 		return stdout.Bytes(), nil
 	case errors.Is(err, exec.ErrNotFound):
-		return nil, errors.New("kubectl is not installed: install it, or give the objects with --from FILE")
+		return nil, ErrNotInstalled
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("kubectl %s: the cluster has not answered in time", args[0])
 	case message != "":
