@@ -132,7 +132,7 @@ func (e expectation) compare(answer Answer) (problems []string) {
 	if e.offer != "" && !strings.Contains(strings.Join(commands(answer), "\n"), e.offer) {
 		problems = append(problems, fmt.Sprintf("no command has %q", e.offer))
 	}
-	for _, noise := range []string{"rpc error", "combined from similar", "sandbox \"", "%!"} {
+	for _, noise := range []string{"rpc error", "combined from similar", "sandbox \"", "%!", ") (Failed"} {
 		if strings.Contains(line, noise) {
 			problems = append(problems, "the first line has noise: "+noise)
 		}

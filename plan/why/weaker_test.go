@@ -73,9 +73,10 @@ func TestLessInput(t *testing.T) {
 }
 
 // TestLongNames has the cases with names as clouds give them. They must not push the cause out of
-// sight.
+// sight, and must not get lost.
 func TestLongNames(t *testing.T) {
-	longer := strings.NewReplacer("node-1", "gke-prod-eu-default-pool-4399eaa3-os4v", "node-a", "ip-10-102-60-11.eu-central-1.compute.internal")
+	const gke, eks = "gke-prod-eu-default-pool-4399eaa3-os4v", "ip-10-102-60-11.eu-central-1.compute.internal"
+	longer := strings.NewReplacer("node-1", gke, "node-a", eks)
 	for _, file := range caseFiles(t) {
 		data := longer.Replace(read(t, file))
 		want := readExpectation(t, data)
@@ -86,8 +87,16 @@ func TestLongNames(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, problem := range want.compare(Explain(cluster, find(t, cluster, want.why))) {
+		answer := Explain(cluster, find(t, cluster, want.why))
+		for _, problem := range want.compare(answer) {
 			t.Errorf("%s: %s", nameOf(file), problem)
+		}
+		usual := readCluster(t, file)
+		said := longer.Replace(Explain(usual, find(t, usual, readExpectation(t, read(t, file)).why)).Summary)
+		for _, name := range []string{gke, eks} {
+			if strings.Contains(said, name) && !strings.Contains(answer.Summary, name) {
+				t.Errorf("%s: the summary has lost the name of the node: %s", nameOf(file), answer.Summary)
+			}
 		}
 	}
 }

@@ -107,19 +107,15 @@ func (f *Finding) Text() string { return words.Sentences(f.Cause, words.Sentence
 // shows stands first. The reason of an event follows the cause, so that the cause stays in the
 // first 80 columns.
 func (f *Finding) Summary() string {
-	cause, names := words.Early(strings.TrimSuffix(f.Cause, "."))
+	cause := f.Cause
 	switch {
 	case f.Term == "" || f.SaysTerm:
 	case strings.HasPrefix(f.Term, "Failed") || f.Reason == reasons.RejectedByNode:
-		if strings.HasSuffix(cause, ")") {
-			names = words.Sentences(names, "Kubernetes reports "+f.Term)
-		} else {
-			cause += " (" + f.Term + ")"
-		}
+		cause += " (" + f.Term + ")"
 	default:
 		cause = f.Term + ": " + cause
 	}
-	return words.Sentences(words.ShortenIDs(words.Sentences(cause, words.Sentences(f.Facts...))), names)
+	return words.ShortenIDs(words.Sentences(cause, words.Sentences(f.Facts...)))
 }
 
 // LeadTo continues a finding with a deeper cause, whose remedies come first.

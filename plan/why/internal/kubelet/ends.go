@@ -26,7 +26,8 @@ var ends = []subject.Row{
 		func(p subject.Pod, match []string) finding.Finding {
 			resource := strings.Replace(match[1], "ephemeral-storage", "disk", 1)
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s is low on %s%s", p.Spec.NodeName, resource, words.Saying(match[2])),
+				Cause: fmt.Sprintf("%s is low on %s%s", p.TheNode(), resource, words.Saying(match[2])),
+				Facts: p.LongNodeName(),
 				Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 					p.Correct("raise the requests to what the program uses, or make the program use less")...),
 			}
@@ -49,13 +50,14 @@ var ends = []subject.Row{
 	subject.On(reasons.NodePressure, `^Evicted: .*node had condition: \[(\w+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s rejects the pod because of %s", p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("%s rejects the pod because of %s", p.TheNode(), match[1]),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 			}
 		}),
 	subject.On(reasons.Evicted, `^Evicted: (.+)`, func(p subject.Pod, match []string) finding.Finding {
 		return finding.Finding{
-			Cause:    fmt.Sprintf("node %s evicts the pod: %s", p.Spec.NodeName, words.Quoted(match[1])),
+			Cause:    fmt.Sprintf("%s evicts the pod: %s", p.TheNode(), words.Quoted(match[1])),
+			Facts:    p.LongNodeName(),
 			SaysTerm: strings.Contains(match[1], p.Status.Reason),
 			Fixes:    append([]fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)}, p.Correct("")...),
 		}
@@ -67,35 +69,35 @@ var ends = []subject.Row{
 				lacks = "is at its limit of pods, and rejects the pod"
 			}
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s %s", p.Spec.NodeName, lacks),
+				Cause: fmt.Sprintf("%s %s", p.TheNode(), lacks),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `^(?:Terminated|NodeShutdown|Shutdown): `,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s was shut down, which terminated the pod", p.Spec.NodeName),
+				Cause: fmt.Sprintf("%s was shut down, which terminated the pod", p.TheNode()),
 				Fixes: []fix.Command{fix.Look("", "get nodes")},
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `cannot allocate unhealthy devices ([^,\s]+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has no healthy %s, and rejects the pod", p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("%s has no healthy %s, and rejects the pod", p.TheNode(), match[1]),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("check that the device plugin on this node is healthy")},
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `Allocate failed due to (?:.*devices unavailable for ([^.\s]+\.[^.\s]+)|(.+))`,
 		func(p subject.Pod, match []string) finding.Finding {
-			cause := fmt.Sprintf("node %s rejects the pod. The node has no free %s, although it reported a free device to the scheduler",
-				p.Spec.NodeName, match[1])
+			cause := fmt.Sprintf("%s rejects the pod. The node has no free %s, although it reported a free device to the scheduler",
+				p.TheNode(), match[1])
 			if match[2] != "" {
-				cause = fmt.Sprintf("the device plugin of node %s fails: %s",
-					p.Spec.NodeName, words.Quoted(words.Brief(match[2])))
+				cause = fmt.Sprintf("the device plugin of %s fails: %s",
+					p.TheNode(), words.Quoted(words.Brief(match[2])))
 				if strings.Contains(match[2], "dial unix") {
-					cause = fmt.Sprintf("node %s rejects the pod, because the device plugin does not answer",
-						p.Spec.NodeName)
+					cause = fmt.Sprintf("%s rejects the pod, because the device plugin does not answer",
+						p.TheNode())
 				}
 			}
 			return finding.Finding{
@@ -109,13 +111,13 @@ var ends = []subject.Row{
 	subject.On(reasons.RejectedByNode, `forbidden sysctl: "([^"]+)"`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s forbids the sysctl %s, and rejects the pod", p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("%s forbids the sysctl %s, and rejects the pod", p.TheNode(), match[1]),
 				Fixes: p.Correct("remove the sysctl from securityContext.sysctls, or add it to allowedUnsafeSysctls of the kubelet"),
 			}
 		}),
 	subject.On(reasons.RejectedByNode, `^TopologyAffinityError: `, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s cannot fit the pod into one NUMA node, and rejects the pod", p.Spec.NodeName),
+			Cause: fmt.Sprintf("%s cannot fit the pod into one NUMA node, and rejects the pod", p.TheNode()),
 			Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("shows which pods use the CPUs and devices of the node")},
 				p.Correct("lower the requests so that the pod fits into one NUMA node")...),
@@ -129,8 +131,9 @@ var ends = []subject.Row{
 			}
 		}
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s does not have %s that the pod selects, and rejects the pod",
-				p.Spec.NodeName, label),
+			Cause: fmt.Sprintf("%s does not have %s that the pod selects, and rejects the pod",
+				p.TheNode(), label),
+			Facts: p.LongNodeName(),
 			Fixes: append([]fix.Command{fix.Look("", "get node %s --show-labels", p.Spec.NodeName)},
 				p.Correct("if the pod template sets nodeName, remove that field")...),
 		}
@@ -138,7 +141,7 @@ var ends = []subject.Row{
 	subject.On(reasons.RejectedByNode, `: Pod (?:was rejected: )?(.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause:    fmt.Sprintf("node %s rejects the pod: %s", p.Spec.NodeName, words.Quoted(words.Brief(match[1]))),
+				Cause:    fmt.Sprintf("%s rejects the pod: %s", p.TheNode(), words.Quoted(words.Brief(match[1]))),
 				SaysTerm: strings.Contains(words.Brief(match[1]), p.Status.Reason),
 				Fixes:    append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)}, p.Correct("")...),
 			}

@@ -33,8 +33,9 @@ func whyExited(p subject.Pod, crash *corev1.ContainerStateTerminated) *finding.F
 	switch {
 	case isLost(crash):
 		found.Reason, found.Fixes = reasons.ContainerRuntimeUnavailable, []fix.Command{describeNode}
-		found.Cause = fmt.Sprintf("node %s has lost %s. The node or its container runtime was restarted",
-			p.Spec.NodeName, p.Who())
+		found.Cause = fmt.Sprintf("%s has lost %s. The node or its container runtime was restarted",
+			p.TheNode(), p.Who())
+		found.Facts = p.LongNodeName()
 		if p.Spec.NodeName != "" {
 			found.Culprit = p.Ref("Node", p.Spec.NodeName)
 		}
@@ -81,7 +82,8 @@ func whyOutOfMemory(p subject.Pod) finding.Finding {
 	}
 	if limit.IsZero() {
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s is out of memory, and %s has no memory limit", p.Spec.NodeName, p.Who()),
+			Cause: fmt.Sprintf("%s is out of memory, and %s has no memory limit", p.TheNode(), p.Who()),
+			Facts: p.LongNodeName(),
 			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 		}
 	}
@@ -140,8 +142,9 @@ func whyEnded(p subject.Pod, crash *corev1.ContainerStateTerminated, times int32
 		subject.TimesSeen(event) > times/2 {
 		return &finding.Finding{
 			Reason: reasons.FailedCreatePodSandBox,
-			Cause: fmt.Sprintf("node %s keeps recreating the pod sandbox, which kills the containers",
-				p.Spec.NodeName),
+			Cause: fmt.Sprintf("%s keeps recreating the pod sandbox, which kills the containers",
+				p.TheNode()),
+			Facts:  p.LongNodeName(),
 			Detail: exit(crash, times),
 			Fixes: []fix.Command{
 				fix.PodsThere(p.Spec.NodeName).

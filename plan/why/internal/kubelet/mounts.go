@@ -68,7 +68,7 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.ContainerRuntimeUnavailable, `dial unix \S*/(?:containerd|crio|cri-dockerd|docker)\.sock`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the container runtime of node %s is not running", p.Spec.NodeName),
+				Cause: fmt.Sprintf("the container runtime of %s is not running", p.TheNode()),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("check the node, and restart its container runtime")},
 			}
@@ -86,8 +86,8 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.NodePressure, `inotify.*(?:no space left|too many open files)`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has used up its inotify watches, so no container can start",
-					p.Spec.NodeName),
+				Cause: fmt.Sprintf("%s has used up its inotify watches, so no container can start",
+					p.TheNode()),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node")},
 			}
@@ -103,8 +103,9 @@ var mounts = []subject.Row{
 		`failed to fetch token: .*(?:dial tcp \S+: (?:connect: )?(.+)|(timeout|deadline exceeded))`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot reach the API server: %s",
-					p.Spec.NodeName, words.Quoted(cmp.Or(match[1], match[2]))),
+				Cause: fmt.Sprintf("%s cannot reach the API server: %s",
+					p.TheNode(), words.Quoted(cmp.Or(match[1], match[2]))),
+				Facts: p.LongNodeName(),
 				Fixes: []fix.Command{
 					fix.PodsThere(p.Spec.NodeName).With("check whether other pods start on this node"),
 				},
@@ -123,7 +124,7 @@ var mounts = []subject.Row{
 		`Assigned 0 out of \d+ requested IPv|failed to assign an IP address|no (?:available|more) IP|no address allocated|no IP addresses available|IP address pool exhausted|insufficient (?:free )?(?:IP )?address`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has no IP address left for the pod", p.Spec.NodeName),
+				Cause: fmt.Sprintf("%s has no IP address left for the pod", p.TheNode()),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("add a node, or enlarge the subnet. A change to the workload does not help")},
 			}
@@ -131,8 +132,8 @@ var mounts = []subject.Row{
 	subject.On(reasons.NodeMisconfigured, `no runtime for "([^"]+)" is configured`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has no runtime %s, which the RuntimeClass of the pod requires",
-					p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("%s has no runtime %s, which the RuntimeClass of the pod requires",
+					p.TheNode(), match[1]),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("install the runtime on this node, and then restart containerd")},
 			}
@@ -140,23 +141,23 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.CSIDriverUnavailable, `driver name (\S+) not found|CSINode \S+ does not contain driver (\S+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("CSI driver %s is not running on node %s",
-					cmp.Or(match[1], match[2]), p.Spec.NodeName),
+				Cause: fmt.Sprintf("CSI driver %s is not running on %s",
+					cmp.Or(match[1], match[2]), p.TheNode()),
 				Fixes: []fix.Command{fix.PodsThere(p.Spec.NodeName)},
 			}
 		}),
 	subject.Soon(reasons.NetworkPluginFailed, `cni plugin not initialized|network is not ready|NetworkPluginNotReady`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the CNI plugin of node %s is not ready", p.Spec.NodeName),
+				Cause: fmt.Sprintf("the CNI plugin of %s is not ready", p.TheNode()),
 				Fixes: []fix.Command{fix.PodsThere(p.Spec.NodeName).With("check the CNI pod on this node")},
 			}
 		}),
 	subject.Soon(reasons.FailedCreatePodSandBox, `failed to get sandbox image "([^"]+)": (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot pull %s, which every pod needs: %s",
-					p.Spec.NodeName, match[1], words.Quoted(words.Brief(match[2]))),
+				Cause: fmt.Sprintf("%s cannot pull %s, which every pod needs: %s",
+					p.TheNode(), match[1], words.Quoted(words.Brief(match[2]))),
 				Fixes: askOtherNodes(p),
 			}
 		}),
@@ -191,7 +192,7 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.NodeMisconfigured, `-t (\w+) .*(?:you might need a /sbin/mount|unknown filesystem type)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has no mount helper for %s", p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("%s has no mount helper for %s", p.TheNode(), match[1]),
 				Fixes: []fix.Command{fix.Look("", "get node %s -o wide", p.Spec.NodeName).
 					With("shows the OS of the node. Install the mount helper on the node: nfs-common or nfs-utils for NFS, cifs-utils for SMB")},
 			}
@@ -209,7 +210,7 @@ var mounts = []subject.Row{
 		`(?:network for sandbox|plugin type=).*(?:dial unix|dial tcp (?:127\.0\.0\.1|\[::1\]):|open /(?:var/)?run/)`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the CNI plugin is not running on node %s", p.Spec.NodeName),
+				Cause: fmt.Sprintf("the CNI plugin is not running on %s", p.TheNode()),
 				Fixes: []fix.Command{fix.PodsThere(p.Spec.NodeName).With("check the CNI pod on this node")},
 			}
 		}),
@@ -217,8 +218,8 @@ var mounts = []subject.Row{
 		`(?i).*(?:set ?up network for sandbox|network for pod "|NetworkPlugin \w+ failed|plugin type=).*`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the CNI plugin of node %s fails: %s",
-					p.Spec.NodeName, words.Quoted(words.Brief(match[0]))),
+				Cause: fmt.Sprintf("the CNI plugin of %s fails: %s",
+					p.TheNode(), words.Quoted(words.Brief(match[0]))),
 				Fixes: []fix.Command{fix.PodsThere(p.Spec.NodeName).With("check the CNI pod on this node")},
 			}
 		}),
@@ -240,7 +241,7 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.NodeMisconfigured, `hostPath type check failed: (\S+) is not an? (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has no %s %s, which the pod mounts", p.Spec.NodeName, match[2], match[1]),
+				Cause: fmt.Sprintf("%s has no %s %s, which the pod mounts", p.TheNode(), match[2], match[1]),
 				Fixes: p.Correct("correct the hostPath, or create the path on the node"),
 			}
 		}),
@@ -264,8 +265,9 @@ var mounts = []subject.Row{
 	subject.Soon(reasons.APIServerUnavailable, `failed to sync (configmap|secret) cache: timed out`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot read the %ss of the pod from the API server in time",
-					p.Spec.NodeName, sourceKinds[match[1]]),
+				Cause: fmt.Sprintf("%s cannot read the %ss of the pod from the API server in time",
+					p.TheNode(), sourceKinds[match[1]]),
+				Facts: p.LongNodeName(),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("restarting the kubelet of this node may help")},
 			}
@@ -330,7 +332,7 @@ var mounts = []subject.Row{
 			said = words.Brief(words.Unescaped(cleanup.Message))
 		}
 		return finding.Finding{
-			Cause: fmt.Sprintf("the pod cannot start on node %s%s", p.Spec.NodeName, words.Saying(said)),
+			Cause: fmt.Sprintf("the pod cannot start on %s%s", p.TheNode(), words.Saying(said)),
 			Fixes: []fix.Command{fix.PodsThere(p.Spec.NodeName).With("check whether other pods start on this node")},
 		}
 	}),
@@ -390,14 +392,14 @@ func mounted(p subject.Pod, volume, key string) (kind, name string) {
 
 func diskIsFull(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
-		Cause: fmt.Sprintf("the disk of node %s is full, so the pod cannot start there", p.Spec.NodeName),
+		Cause: fmt.Sprintf("the disk of %s is full, so the pod cannot start there", p.TheNode()),
 		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 	}
 }
 
 func tooManyCgroups(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
-		Cause: fmt.Sprintf("the kernel of node %s has no cgroup left, so no container can start", p.Spec.NodeName),
+		Cause: fmt.Sprintf("the kernel of %s has no cgroup left, so no container can start", p.TheNode()),
 		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 			With("restart the node to free the cgroups")},
 	}
@@ -405,7 +407,7 @@ func tooManyCgroups(p subject.Pod, _ []string) finding.Finding {
 
 func runtimeHangs(p subject.Pod, _ []string) finding.Finding {
 	return finding.Finding{
-		Cause: fmt.Sprintf("the container runtime of node %s does not answer in time", p.Spec.NodeName),
+		Cause: fmt.Sprintf("the container runtime of %s does not answer in time", p.TheNode()),
 		Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 			With("check whether the disk or the CPU of the node is overloaded. Restarting the container runtime may help")},
 	}

@@ -48,14 +48,15 @@ var pulls = []subject.Row{
 		}),
 	subject.On(reasons.NodePressure, `no space left on device`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
-			Cause: fmt.Sprintf("the disk of node %s is full, so the image cannot be stored", p.Spec.NodeName),
+			Cause: fmt.Sprintf("the disk of %s is full, so the image cannot be stored", p.TheNode()),
 			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName)},
 		}
 	}),
 	subject.On(reasons.ImagePullBackOff, `SignatureValidationFailed`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s accepts only signed images, and the signature of %s is not valid",
-				p.Spec.NodeName, p.Container.Image),
+			Cause: fmt.Sprintf("%s accepts only signed images, and the signature of %s is not valid",
+				p.TheNode(), p.Container.Image),
+			Facts: p.LongNodeName(),
 			Fixes: p.Correct("sign the image, or change the policy of the nodes"),
 		}
 	}),
@@ -70,8 +71,9 @@ var pulls = []subject.Row{
 		`failed to extract layer.*?: (.+)|(unexpected commit digest|failed size validation)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot unpack the image, which may be damaged: %s",
-					p.Spec.NodeName, words.Quoted(words.Brief(match[1]+match[2]))),
+				Cause: fmt.Sprintf("%s cannot unpack the image, which may be damaged: %s",
+					p.TheNode(), words.Quoted(words.Brief(match[1]+match[2]))),
+				Facts: p.LongNodeName(),
 				Fixes: askOtherNodes(p),
 			}
 		}),
@@ -97,7 +99,8 @@ var pulls = []subject.Row{
 		}),
 	subject.Soon(reasons.RegistryRateLimit, `pull QPS exceeded`, func(p subject.Pod, _ []string) finding.Finding {
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s starts too many pulls at once, and delays this pull", p.Spec.NodeName),
+			Cause: fmt.Sprintf("%s starts too many pulls at once, and delays this pull", p.TheNode()),
+			Facts: p.LongNodeName(),
 			Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 				With("the kubelet retries the pull. The kubelet setting registryPullQPS is the limit")},
 		}
@@ -105,22 +108,25 @@ var pulls = []subject.Row{
 	subject.Soon(reasons.RegistryUnavailable, `proxyconnect tcp: (?:dial tcp )?(.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot reach its proxy: %s", p.Spec.NodeName, words.Quoted(match[1])),
+				Cause: fmt.Sprintf("%s cannot reach its proxy: %s", p.TheNode(), words.Quoted(match[1])),
+				Facts: p.LongNodeName(),
 				Fixes: askOtherNodes(p),
 			}
 		}),
 	subject.Soon(reasons.RegistryUnavailable, `dial tcp: lookup (\S+?)(?: on \S+)?: (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot resolve %s in DNS: %s",
-					p.Spec.NodeName, match[1], words.Quoted(match[2])),
+				Cause: fmt.Sprintf("%s cannot resolve %s in DNS: %s",
+					p.TheNode(), match[1], words.Quoted(match[2])),
+				Facts: p.LongNodeName(),
 				Fixes: askOtherNodes(p),
 			}
 		}),
 	subject.On(reasons.RegistryUnavailable, `x509: (.+)`, func(p subject.Pod, match []string) finding.Finding {
 		return finding.Finding{
-			Cause: fmt.Sprintf("node %s does not trust the certificate of %s: %s",
-				p.Spec.NodeName, registry(p), words.Quoted(match[1])),
+			Cause: fmt.Sprintf("%s does not trust the certificate of %s: %s",
+				p.TheNode(), registry(p), words.Quoted(match[1])),
+			Facts: p.LongNodeName(),
 			Fixes: askOtherNodes(p),
 		}
 	}),
@@ -136,8 +142,9 @@ var pulls = []subject.Row{
 		`.*(?:dial tcp \S+: (?:connect: )?(.+)|(Client\.Timeout|TLS handshake timeout|connection reset by peer|unexpected EOF|context canceled|context deadline exceeded)).*`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot reach %s: %s",
-					p.Spec.NodeName, whoIsAsked(p, match[0]), words.Quoted(cmp.Or(match[1], match[2]))),
+				Cause: fmt.Sprintf("%s cannot reach %s: %s",
+					p.TheNode(), whoIsAsked(p, match[0]), words.Quoted(cmp.Or(match[1], match[2]))),
+				Facts: p.LongNodeName(),
 				Fixes: askOtherNodes(p),
 			}
 		}),
@@ -168,8 +175,9 @@ var pulls = []subject.Row{
 				return whyNoLogin(p, match[1])
 			}
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s may not pull from %s: %s",
-					p.Spec.NodeName, registry(p), words.Quoted(match[1])),
+				Cause: fmt.Sprintf("%s may not pull from %s: %s",
+					p.TheNode(), registry(p), words.Quoted(match[1])),
+				Facts: p.LongNodeName(),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("allow the IAM role of the nodes to read the registry, or set imagePullSecrets")},
 			}
@@ -181,7 +189,8 @@ var pulls = []subject.Row{
 	subject.On(reasons.RegistryLoginRequired, `does not exist or may require|insufficient_scope`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("%s has no image %s, or requires a login to pull it", registry(p), imagePath(p)),
+				Cause: fmt.Sprintf("%s has no image %s, or requires a login to pull it", theRegistry(p), imagePath(p)),
+				Facts: longRegistry(p),
 				Fixes: append([]fix.Command{
 					logins(p).With("lists the pull secrets. If the image is private, the pod needs a pull secret"),
 				},
@@ -194,7 +203,8 @@ var pulls = []subject.Row{
 	subject.On(reasons.ImageNotFound, `not found|manifest unknown|NotFound|was deleted or has expired`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("%s has no image %s", registry(p), imagePath(p)),
+				Cause: fmt.Sprintf("%s has no image %s", theRegistry(p), imagePath(p)),
+				Facts: longRegistry(p),
 				Fixes: p.Correct("correct the name or the tag of the image"),
 			}
 		}),
@@ -207,8 +217,9 @@ var pulls = []subject.Row{
 	subject.Soon(reasons.ImagePullBackOff, `(?:.* (?:image|reference) "[^"]+": )?(.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s cannot pull the image: %s",
-					p.Spec.NodeName, words.Quoted(words.Brief(match[1]))),
+				Cause: fmt.Sprintf("%s cannot pull the image: %s",
+					p.TheNode(), words.Quoted(words.Brief(match[1]))),
+				Facts: p.LongNodeName(),
 				Fixes: append(askOtherNodes(p), p.Undo()...),
 			}
 		}),
@@ -221,8 +232,8 @@ var missingSecrets = regexp.MustCompile(`\(([^,)]+)`)
 func whyNoLogin(p subject.Pod, said string) finding.Finding {
 	if len(p.Spec.ImagePullSecrets) == 0 {
 		return finding.Finding{
-			Cause: fmt.Sprintf("%s requires a login, but the pod has no imagePullSecrets", registry(p)),
-			Facts: []string{"the pull fails with " + words.Quoted(said)},
+			Cause: fmt.Sprintf("%s requires a login, but the pod has no imagePullSecrets", theRegistry(p)),
+			Facts: append([]string{"the pull fails with " + words.Quoted(said)}, longRegistry(p)...),
 			Fixes: append([]fix.Command{
 				logins(p).With("lists the pull secrets. If none is for this registry, run kubectl create secret docker-registry"),
 			},
@@ -244,7 +255,8 @@ func whyNoLogin(p subject.Pod, said string) finding.Finding {
 		}
 	}
 	return finding.Finding{
-		Cause:   fmt.Sprintf("%s rejects the login in Secret %s: %s", registry(p), secret, words.Quoted(said)),
+		Cause:   fmt.Sprintf("%s rejects the login in Secret %s: %s", theRegistry(p), secret, words.Quoted(said)),
+		Facts:   longRegistry(p),
 		Culprit: p.Ref("Secret", secret),
 		Fixes: []fix.Command{fix.Look(p.Namespace, "describe secret %s", secret).
 			With("recreate the Secret with credentials that are allowed to pull the image")},
@@ -293,7 +305,8 @@ func WhyPulling(p subject.Pod) *finding.Finding {
 	since := p.Now().Sub(events.Time(event))
 	return &finding.Finding{
 		Reason:    reasons.Pulling,
-		Cause:     fmt.Sprintf("node %s has been pulling an image for %s", p.Spec.NodeName, words.Duration(since)),
+		Cause:     fmt.Sprintf("%s has been pulling an image for %s", p.TheNode(), words.Duration(since)),
+		Facts:     p.LongNodeName(),
 		Detail:    words.Reported(event.Message),
 		Fixes:     []fix.Command{fix.Look(p.Namespace, "describe pod %s", p.Name)},
 		Transient: since < subject.LongPull,
@@ -308,6 +321,16 @@ func registry(p subject.Pod) string {
 	}
 	return "docker.io"
 }
+
+// theRegistry names the registry at the start of a cause. It leaves a long name to [longRegistry].
+func theRegistry(p subject.Pod) string {
+	if longRegistry(p) != nil {
+		return "the registry"
+	}
+	return registry(p)
+}
+
+func longRegistry(p subject.Pod) []string { return words.LongName("registry", registry(p)) }
 
 // addresses finds whom a node has asked.
 var addresses = regexp.MustCompile(`"https?://([^/"]+)`)

@@ -98,8 +98,8 @@ var starts = []subject.Row{
 		`path "?([^"]+?)"? is mounted on "?[^"]+"? but it is not a shared (?:or slave )?mount`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("%s is not a shared mount on node %s, but the mountPropagation of %s requires a shared mount",
-					match[1], p.Spec.NodeName, p.Who()),
+				Cause: fmt.Sprintf("%s is not a shared mount on %s, but the mountPropagation of %s requires a shared mount",
+					match[1], p.TheNode(), p.Who()),
 				Fixes: p.Correct("run mount --make-rshared / on the node, or remove mountPropagation"),
 			}
 		}),
@@ -134,16 +134,16 @@ var starts = []subject.Row{
 	subject.On(reasons.NodeMisconfigured, `nvidia-container-cli: requirement error: unsatisfied condition: ([^,]+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the GPU driver of node %s is too old for the image, which requires %s",
-					p.Spec.NodeName, match[1]),
+				Cause: fmt.Sprintf("the GPU driver of %s is too old for the image, which requires %s",
+					p.TheNode(), match[1]),
 				Fixes: p.Correct("update the driver on the node, or use an older image"),
 			}
 		}),
 	subject.On(reasons.NodeMisconfigured, `nvidia-container-cli: (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("the GPU driver of node %s does not work: %s",
-					p.Spec.NodeName, words.Quoted(match[1])),
+				Cause: fmt.Sprintf("the GPU driver of %s does not work: %s",
+					p.TheNode(), words.Quoted(match[1])),
 				Fixes: []fix.Command{
 					fix.PodsThere(p.Spec.NodeName).With("check the pods of the GPU driver on this node"),
 				},
@@ -166,8 +166,8 @@ var starts = []subject.Row{
 	subject.On(reasons.NodeMisconfigured, `(seccomp|apparmor) profile "([^"]+)"`,
 		func(p subject.Pod, match []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s does not have the %s profile %s, which %s requires",
-					p.Spec.NodeName, match[1], match[2], p.Who()),
+				Cause: fmt.Sprintf("%s does not have the %s profile %s, which %s requires",
+					p.TheNode(), match[1], match[2], p.Who()),
 				Fixes: append([]fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("load the profile on each node")}, p.Correct("")...),
 			}
@@ -186,7 +186,8 @@ var starts = []subject.Row{
 		`error unpacking image|content digest \S+ not found|snapshot \S+ (?:does not exist|not found)`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
-				Cause: fmt.Sprintf("node %s has an incomplete copy of the image of %s", p.Spec.NodeName, p.Who()),
+				Cause: fmt.Sprintf("%s has an incomplete copy of the image of %s", p.TheNode(), p.Who()),
+				Facts: p.LongNodeName(),
 				Fixes: []fix.Command{fix.Look("", "describe node %s", p.Spec.NodeName).
 					With("run crictl rmi on this node to remove the image. The node then pulls the image again")},
 			}

@@ -68,7 +68,9 @@ func WhyKubeletSilent(cluster *subject.Cluster, name string) *finding.Finding {
 	}
 	return &finding.Finding{
 		Reason: reasons.NodeNotReady,
-		Cause:  fmt.Sprintf("the kubelet of node %s has not renewed its Lease for %s", name, words.Duration(age)),
+		Cause: fmt.Sprintf("the kubelet of %s has not renewed its Lease for %s",
+			words.Short("node", name), words.Duration(age)),
+		Facts:  words.LongName("node", name),
 		Detail: detail,
 		Object: ref,
 		Fixes:  []fix.Command{fix.Look("", "describe node %s", name)},

@@ -80,7 +80,8 @@ func WhyUnhealthy(cluster *subject.Cluster, node *corev1.Node) *finding.Finding 
 			since := cluster.Now().Sub(c.LastTransitionTime.Time)
 			found := &finding.Finding{
 				Reason:    ill.Reason,
-				Cause:     fmt.Sprintf("node %s %s %s", node.Name, ill.says, words.Duration(since)),
+				Cause:     fmt.Sprintf("%s %s %s", words.Short("node", node.Name), ill.says, words.Duration(since)),
+				Facts:     words.LongName("node", node.Name),
 				Transient: c.Status == corev1.ConditionFalse && since < 2*pods.Patience, // it has just joined, or its kubelet was restarted
 				Detail:    words.Reported(c.Message),
 				Object:    plan.RefTo(node),

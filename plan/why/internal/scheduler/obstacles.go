@@ -93,7 +93,7 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 // withBlocker adds the pod that is in the way, if it is known, and blames it.
 func withBlocker(o obstacle, found finding.Finding) finding.Finding {
 	if pod := o.blocker(); pod != nil {
-		found.Cause += fmt.Sprintf(" (%s/%s)", pod.Namespace, pod.Name)
+		found.Add("pod %s/%s is in the way", pod.Namespace, pod.Name)
 		found.Culprit = plan.RefTo(pod)
 	}
 	return found
@@ -346,7 +346,7 @@ func (p pendingPod) whyNotSpread(o obstacle) finding.Finding {
 	key := strings.Join(keys, ",")
 	found := finding.Finding{
 		Reason: reasons.TopologySpreadUnmet,
-		Cause:  fmt.Sprintf("%s would violate topologySpreadConstraints (%s)", o.where(), shortLabel(key)),
+		Cause:  fmt.Sprintf("%s would violate topologySpreadConstraints by %s", o.where(), shortLabel(key)),
 		Fixes: append([]fix.Command{fix.Look("", "get nodes -L %s", cmp.Or(key, corev1.LabelTopologyZone))},
 			p.Correct("use whenUnsatisfiable: ScheduleAnyway")...),
 	}

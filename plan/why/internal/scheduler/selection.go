@@ -154,7 +154,7 @@ func (p pendingPod) whyNotSelected(all []candidate) finding.Finding {
 func (p pendingPod) whySelectorFails(o obstacle) finding.Finding {
 	return finding.Finding{
 		Reason: reasons.NodeSelectorMismatch,
-		Cause: fmt.Sprintf("the label %s is missing on %s (nodeSelector or node affinity)",
+		Cause: fmt.Sprintf("the label %s is missing on %s, but a nodeSelector or node affinity requires it",
 			cmp.Or(p.selects(), "that the pod selects"), o.where()),
 		Fixes: append([]fix.Command{fix.Look("", "get nodes --show-labels")},
 			p.Correct("select a label that exists, or label a node")...),

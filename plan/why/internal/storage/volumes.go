@@ -117,6 +117,8 @@ func WhyAttachedElsewhere(p subject.Pod) *finding.Finding {
 	return &found
 }
 
+const multiAttach = "the new pod gets a Multi-Attach error"
+
 // WhyHeldElsewhere says which node still has a volume. The user is a pod that is known to use it.
 func WhyHeldElsewhere(p subject.Pod, volume, user string) finding.Finding {
 	other, _ := p.Cluster.Get(p.Ref("Pod", user)).(*corev1.Pod)
@@ -128,7 +130,8 @@ func WhyHeldElsewhere(p subject.Pod, volume, user string) finding.Finding {
 	switch {
 	case holder != nil && nodes.IsUnreachable(holder):
 		ill := nodes.WhyUnhealthy(p.Cluster, holder)
-		found.Cause = fmt.Sprintf("node %s holds the volume, and is NotReady. Its kubelet posts no status", holder.Name)
+		found.Cause = words.Short("node", holder.Name) + " holds the volume, and is NotReady. Its kubelet posts no status"
+		found.Facts = words.LongName("node", holder.Name)
 		found.Culprit = plan.RefTo(holder)
 		found.Detail = ill.Detail
 		found.Fixes = append(ill.Fixes, nodes.OutOfService(holder.Name))
@@ -143,13 +146,15 @@ func WhyHeldElsewhere(p subject.Pod, volume, user string) finding.Finding {
 	case other != nil && slices.Contains(p.KeptPods(), other):
 		found.Reason, found.Fixes, found.Permanent = reasons.OldPodBlocksNewPod, p.MakeRoom(), true
 		found.Cause = fmt.Sprintf("the old pod holds %s on another node", volumeOf(p, volume))
-		found.Add("the new pod gets a Multi-Attach error")
+		found.Add(multiAttach)
 		found.Add(subject.KeepsOldPods)
 	case user != "":
-		found.Cause = fmt.Sprintf("the volume is in use on another node, by pod %s (Multi-Attach)", user)
+		found.Cause = fmt.Sprintf("the volume is in use on another node, by pod %s", user)
+		found.Add(multiAttach)
 		found.Fixes = []fix.Command{fix.Look(p.Namespace, "get pod %s -o wide", user)}
 	case holder != nil:
-		found.Cause = fmt.Sprintf("the volume is still attached to node %s (Multi-Attach)", holder.Name)
+		found.Cause = fmt.Sprintf("the volume is still attached to node %s", holder.Name)
+		found.Add(multiAttach)
 		found.Culprit, found.Fixes = plan.RefTo(holder), []fix.Command{fix.Look("", "describe node %s", holder.Name)}
 	default:
 		found.Cause = fmt.Sprintf("volume %s is still in use on another node", volume)

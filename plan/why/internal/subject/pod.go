@@ -200,6 +200,12 @@ func (p Pod) Node() *corev1.Node {
 	return node
 }
 
+// TheNode names the node at the start of a cause. It leaves a long name to [Pod.LongNodeName].
+func (p Pod) TheNode() string { return words.Short("node", p.Spec.NodeName) }
+
+// LongNodeName returns the fact that completes [Pod.TheNode].
+func (p Pod) LongNodeName() []string { return words.LongName("node", p.Spec.NodeName) }
+
 // Ref names an object that the pod uses.
 func (p Pod) Ref(kind, name string) plan.Ref {
 	known, _ := kinds.Named(kind)

@@ -15,7 +15,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// faultsOfNodes are the reasons for which the node of a pod is to blame.
+// faultsOfNodes are the reasons for which the node of a pod is to blame. Their rows use
+// [Pod.TheNode], and [Recognize] adds a long name.
 var faultsOfNodes = []reasons.Reason{
 	reasons.NodePressure, reasons.NodeMisconfigured, reasons.ContainerRuntimeUnavailable, reasons.NetworkPluginFailed,
 	reasons.CSIDriverUnavailable, reasons.FailedCreatePodSandBox, reasons.RejectedByNode,
@@ -73,8 +74,9 @@ func Recognize(table []Row, p Pod, message string) *finding.Finding {
 			found.Detail = cmp.Or(found.Detail, words.Reported(message))
 			found.Message = message
 			found.Reason = cmp.Or(found.Reason, c.reason)
-			if found.Culprit.Kind == "" && p.Spec.NodeName != "" && slices.Contains(faultsOfNodes, found.Reason) {
-				found.Culprit = p.Ref("Node", p.Spec.NodeName)
+			if p.Spec.NodeName != "" && slices.Contains(faultsOfNodes, found.Reason) {
+				found.Culprit = cmp.Or(found.Culprit, p.Ref("Node", p.Spec.NodeName))
+				found.Facts = append(found.Facts, p.LongNodeName()...)
 			}
 			return &found
 		}
