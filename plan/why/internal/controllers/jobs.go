@@ -16,7 +16,6 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/ptr"
 	"github.com/kubeplan/kubeplan/internal/reasons"
-	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -24,23 +23,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
-
-// jobProgress says how far a Job is.
-func jobProgress(cluster *subject.Cluster, job *batchv1.Job) string {
-	total := ptr.Deref(job.Spec.Completions, 1)
-	if job.Status.StartTime == nil {
-		return ""
-	}
-	running := " for " + words.Duration(cluster.Now().Sub(job.Status.StartTime.Time))
-	if total > 1 {
-		return fmt.Sprintf("%d of %d completions have succeeded, and the Job has been running%s",
-			job.Status.Succeeded, total, running)
-	}
-	if job.Status.Failed > 0 {
-		running += fmt.Sprintf(", with %s so far", text.Count(int(job.Status.Failed), "failed pod"))
-	}
-	return "the Job has been running" + running
-}
 
 // oldFailure is the age after which a failed Job is history: whoever needed it has noticed.
 const oldFailure = 7 * 24 * time.Hour

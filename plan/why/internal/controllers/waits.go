@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -21,8 +20,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
-	"github.com/kubeplan/kubeplan/plan/why/internal/words"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/rollout"
 )
 
@@ -202,85 +199,6 @@ func obstacles(result plan.Result) (found []plan.Wait) {
 		}
 	}
 	return found
-}
-
-// progress says how far a workload is: "3 of 6 new pods are available".
-func progress(cluster *subject.Cluster, workload plan.Object, waits []plan.Wait) string {
-	if job, ok := workload.(*batchv1.Job); ok {
-		return jobProgress(cluster, job)
-	}
-	if len(waits) == 0 {
-		return ""
-	}
-	state := waits[0].Reason
-	switch waits[0].For {
-	case plan.WaitPodReady, plan.WaitPodScheduled, plan.WaitPerson:
-		state, _, _ = strings.Cut(state, ": ") // the finding tells the rest
-		if pod, isPod := cluster.Get(waits[0].Object).(*corev1.Pod); isPod && waits[0].For == plan.WaitPodReady {
-			state = fmt.Sprintf("pod %s on node %s is not ready", pod.Name, pod.Spec.NodeName)
-		} else if subject.IsSuspended(workload) {
-			state = "spec.suspend is true"
-		} else if plan.RefTo(workload).Kind == "CronJob" { // the finding tells all
-			state = ""
-		}
-	case plan.WaitPodAvailable:
-		if pod := waits[0].Object; pod.Kind == "Pod" {
-			state = "pod " + pod.Name + " is ready"
-		}
-		state = words.Sentences(state, afterMinReady(workload))
-	}
-	if cj, ok := workload.(*batchv1.CronJob); ok && waits[0].For == plan.WaitJobFinished {
-		if job := lastJob(cluster, cj); job != nil && job.Status.StartTime != nil {
-			if running := cluster.Now().Sub(job.Status.StartTime.Time); running > time.Hour { // somebody may wonder
-				state = words.Sentences(state, "that Job has been running for "+words.Duration(running))
-			}
-		}
-	}
-	if ds, ok := workload.(*appsv1.DaemonSet); ok && !isUpdated(ds) {
-		state = fmt.Sprintf("%d of %d pods are updated",
-			ds.Status.UpdatedNumberScheduled, ds.Status.DesiredNumberScheduled)
-	}
-	if sts, ok := workload.(*appsv1.StatefulSet); ok && waits[0].For != plan.WaitPodAvailable {
-		ready := 0
-		for _, pod := range cluster.PodsOf(sts) {
-			if pods.IsReady(pod) {
-				ready++
-			}
-		}
-		state = fmt.Sprintf("%d of %d pods are ready", ready, ptr.Deref(sts.Spec.Replicas, 1))
-		if desired := int(ptr.Deref(sts.Spec.Replicas, 1)); ready > desired {
-			state = fmt.Sprintf("the StatefulSet still has to remove %s", text.Count(ready-desired, "pod"))
-		}
-	}
-	if d, ok := workload.(*appsv1.Deployment); ok {
-		current, _ := rollout.ReplicaSets(d,
-			objects.OfType[*appsv1.ReplicaSet](cluster.List("ReplicaSet", d.Namespace)))
-		hasNoNewPods := current == nil || current.Status.Replicas == 0 && current.DeletionTimestamp == nil
-		if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && waits[0].For == plan.WaitPodGone &&
-			hasNoNewPods && ptr.Deref(d.Spec.Replicas, 1) > 0 {
-			state = "old pods still run. With the strategy Recreate, new pods start only after all old pods are gone"
-		}
-		if current != nil && d.Spec.MinReadySeconds > 0 &&
-			current.Status.ReadyReplicas > current.Status.AvailableReplicas {
-			ready := int(current.Status.ReadyReplicas)
-			state = words.Sentences(state, text.Count(ready, "new pod")+words.IsOrAre(ready)+"ready", afterMinReady(d))
-		}
-		if subject.IsTooLate(d) {
-			state = words.Sentences(state, "the rollout has exceeded progressDeadlineSeconds")
-		}
-	}
-	return state
-}
-
-// afterMinReady explains why a ready pod is not available yet.
-func afterMinReady(workload plan.Object) string {
-	seconds := workloads.MinReadySeconds(workload)
-	return fmt.Sprintf("a pod counts as available after it has been ready for %s (minReadySeconds)",
-		text.Duration(time.Duration(seconds)*time.Second))
-}
-
-func isUpdated(ds *appsv1.DaemonSet) bool {
-	return ds.Status.UpdatedNumberScheduled >= ds.Status.DesiredNumberScheduled
 }
 
 // WhyNotReplaced says that a person has to delete the pods of a StatefulSet. If its revisions are

@@ -46,9 +46,6 @@ func PlanNow(cluster *subject.Cluster, workload plan.Object) Workload {
 	}
 }
 
-// Progress says how far the workload is.
-func (w Workload) Progress() string { return progress(w.Cluster, w.Object, w.Waits) }
-
 func (w Workload) name() string { return kinds.Short(plan.RefTo(w.Object)) }
 
 // WhyInvalid says why the planner refuses the spec.
