@@ -98,7 +98,7 @@ func (a Answer) String() string {
 	}
 	chain := ""
 	for _, s := range a.Chain {
-		if state := text.OneLine(s.State); state != "" && !strings.HasPrefix(a.Summary, state) { // otherwise it says nothing new
+		if state := text.OneLine(s.State); state != "" {
 			chain += fmt.Sprintf("  %s\n      %s\n", s.Object, state)
 		}
 	}

@@ -94,6 +94,11 @@ func brokenRules(cluster *snapshot.Cluster, answer Answer) (problems []string) {
 	if errs := validation.ValidateCondition(withTime(answer.Condition("Ready", 1)), nil); len(errs) > 0 {
 		problems = append(problems, errs.ToAggregate().Error())
 	}
+	for _, step := range answer.Chain {
+		if step.State != "" && strings.HasPrefix(answer.Summary, step.State) {
+			problems = append(problems, "the chain repeats the summary: "+step.State)
+		}
+	}
 	for _, remedy := range answer.Remedies {
 		if slices.Contains(remedy.Command, "") {
 			problems = append(problems, "a command has an empty word: "+remedy.String())

@@ -62,7 +62,7 @@ func WhyJobFailed(cluster *subject.Cluster, job *batchv1.Job) *finding.Finding {
 		if cause := p.Diagnose(); cause != nil && !cause.Vague {
 			p.AddHints(cause)
 			found = *cause
-			found.Transient = false
+			found.Transient, found.State = false, message
 			found.Object = cmp.Or(cause.Object, plan.RefTo(last))
 			hadNoNode = last.Spec.NodeName == ""
 		}
@@ -73,7 +73,7 @@ func WhyJobFailed(cluster *subject.Cluster, job *batchv1.Job) *finding.Finding {
 		found.Lead("the Job exceeded activeDeadlineSeconds while its pod was unschedulable")
 	default:
 		allowed := words.Duration(time.Duration(ptr.Deref(job.Spec.ActiveDeadlineSeconds, 0)) * time.Second)
-		found.Reason, found.Term = reasons.DeadlineExceeded, reason
+		found.Reason, found.Term, found.State = reasons.DeadlineExceeded, reason, message
 		found.Cause, found.Facts = fmt.Sprintf("the Job ran longer than its activeDeadlineSeconds (%s)", allowed), nil
 		found.Fixes = subject.Pod{
 			Pod:      &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: job.Namespace}},
@@ -81,7 +81,7 @@ func WhyJobFailed(cluster *subject.Cluster, job *batchv1.Job) *finding.Finding {
 			Cluster:  cluster,
 		}.EditTemplate()
 	}
-	found.State, found.Minor = message, isOld
+	found.Minor = isOld
 	return &found
 }
 

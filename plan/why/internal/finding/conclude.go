@@ -61,12 +61,12 @@ func (f *Finding) Conclude(subject plan.Ref) *Finding {
 	case f.Transient:
 		f.Verdict = OnItsWay
 	}
+	f.Steps = append(f.firstSteps(), f.Steps...)
 	if f.Reason != "" {
 		f.Culprit = cmp.Or(f.Culprit, f.Object, f.Subject)
-	} else if f.State != "" {
-		f.Statement = words.Sentences(f.State, f.Statement)
+	} else if f.State != "" { // without a cause, the state is the main news, and leaves the chain
+		f.Statement, f.Steps[0].State = words.Sentences(f.State, f.Statement), ""
 	}
-	f.Steps = append(f.firstSteps(), f.Steps...)
 	return f
 }
 
