@@ -158,12 +158,14 @@ func sortedRefs[T any](all map[plan.Ref]T) []plan.Ref {
 	return slices.SortedFunc(maps.Keys(all), func(a, b plan.Ref) int { return cmp.Compare(a.String(), b.String()) })
 }
 
-// say prints a line about a workload, unless only durations have changed since the last one.
-func (w *waiter) say(r *awaitedRollout, topic, line string) {
-	if key := durations.ReplaceAllString(line, ""); key != r.lastLine[topic] {
-		r.lastLine[topic] = key
-		fmt.Fprintf(w.stdout, "%6s  %s\n", w.now().Sub(w.start).Round(time.Second), text.OneLine(text.Plain(r.name+": "+line)))
+// say prints a line about a workload, unless it is the same as the last one on this topic.
+func (w *waiter) say(r *awaitedRollout, topic, line string) { w.sayIfNew(r, topic, line, line) }
+
+// sayIfNew prints a line about a workload, unless the last one on this topic had the same news.
+func (w *waiter) sayIfNew(r *awaitedRollout, topic string, news any, line string) {
+	if news != r.lastNews[topic] {
+		r.lastNews[topic] = news
+		elapsed := w.now().Sub(w.start).Round(time.Second)
+		fmt.Fprintf(w.stdout, "%6s  %s\n", elapsed, text.OneLine(text.Plain(r.name+": "+line)))
 	}
 }
-
-var durations = regexp.MustCompile(`\b(\d+[hms])+\b`)

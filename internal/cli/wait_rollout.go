@@ -33,11 +33,11 @@ type awaitedRollout struct {
 
 	causes     grace.Timer // since the last progress
 	containers grace.Probation
-	lastLine   map[string]string // by topic
+	lastNews   map[string]any // by topic
 }
 
 func (w *waiter) newRollout(ref plan.Ref) *awaitedRollout {
-	r := &awaitedRollout{ref: ref, name: kinds.Short(ref), states: map[string]bool{}, lastLine: map[string]string{}}
+	r := &awaitedRollout{ref: ref, name: kinds.Short(ref), states: map[string]bool{}, lastNews: map[string]any{}}
 	if ref.Namespace != w.options.Namespace {
 		r.name += " -n " + ref.Namespace
 	}

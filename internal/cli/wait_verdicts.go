@@ -153,25 +153,39 @@ func (w *waiter) isStuckForGood(r *awaitedRollout, read *reading, isLast bool) b
 		return false
 	}
 	end, because := r.causes.End(read.cluster, answer, w.options.grace)
-	isStuck := answer.State == why.Stuck
-	if isStuck && !read.began.Before(end) {
+	if answer.State == why.Stuck && !read.began.Before(end) {
 		if !w.hasAppeared(answer) {
 			return true
 		}
 		because = kinds.Short(answer.Culprit) + " exists now"
 	}
-	line := answer.Summary
-	switch left := end.Sub(w.now()).Round(time.Second); {
-	case isStuck && because != "":
-		line += ". Still waiting, because " + because
-	case isStuck && left > 0 && left < grace.Forever/2:
-		line += fmt.Sprintf(". It has at least %s to recover", left)
-	}
-	w.say(r, "cause", line)
+	w.sayCause(r, answer, end, because)
 	if namespace := workload.GetNamespace(); end.After(read.began) && end.Before(w.nextRead[namespace]) {
 		w.nextRead[namespace] = end
 	}
 	return false
+}
+
+// sayCause shows a cause, and how long wait goes on. The summary changes with each restart and
+// each minute, so only the fields of the answer decide whether the line is new.
+func (w *waiter) sayCause(r *awaitedRollout, answer why.Answer, end time.Time, because string) {
+	news := struct {
+		reason      why.Reason
+		culprit     plan.Ref
+		because     string
+		hasDeadline bool
+	}{reason: answer.Reason, culprit: answer.Culprit}
+	line := answer.Summary
+	switch left := end.Sub(w.now()).Round(time.Second); {
+	case answer.State != why.Stuck:
+	case because != "":
+		news.because = because
+		line += ". Still waiting, because " + because
+	case left > 0 && left < grace.Forever/2:
+		news.hasDeadline = true
+		line += fmt.Sprintf(". It has at least %s to recover", left)
+	}
+	w.sayIfNew(r, "cause", news, line)
 }
 
 // checkContainers decides whether a workload that is rolled out is done. Its status does not show a
