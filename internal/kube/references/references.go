@@ -6,10 +6,7 @@
 package references
 
 import (
-	"cmp"
-	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -60,7 +57,7 @@ const (
 )
 
 // Resolve follows the reference. Pods are the Pods among the objects, and the pod templates of the
-// Deployments, StatefulSets and DaemonSets.
+// Deployments, StatefulSets, DaemonSets, and ReplicaSets without an owner.
 func (r Reference) Resolve(all Objects) State {
 	if r.Selector != nil {
 		return r.resolvePods(all)
@@ -114,35 +111,31 @@ func (r Reference) isPort(port intstr.IntOrString, name string, number int32, pr
 }
 
 func (r Reference) resolvePods(all Objects) State {
-	selected := r.selectedPods(all)
+	state := NotFound
 	var declared []corev1.ContainerPort
-	for _, pod := range selected {
+	for _, pod := range r.selectedPods(all) {
+		if r.Port == nil {
+			return Resolved
+		}
+		state = ResolveTarget(corev1.ServicePort{TargetPort: *r.Port, Protocol: r.Protocol}, &pod.Spec)
+		if state == Resolved {
+			return Resolved
+		}
 		declared = append(declared, endpoints.ContainerPorts(&pod.Spec)...)
 	}
-	isAmong := func(ports ...intstr.IntOrString) func(corev1.ContainerPort) bool {
-		return func(c corev1.ContainerPort) bool {
-			return slices.ContainsFunc(ports, func(port intstr.IntOrString) bool {
-				return r.isPort(port, c.Name, c.ContainerPort, c.Protocol)
-			})
-		}
+	isAllowed := func(c corev1.ContainerPort) bool {
+		return slices.ContainsFunc(r.allowed, func(port intstr.IntOrString) bool {
+			return r.isPort(port, c.Name, c.ContainerPort, c.Protocol)
+		})
 	}
-	switch {
-	case len(selected) == 0:
-		return NotFound
-	case r.Port == nil || slices.ContainsFunc(declared, isAmong(*r.Port)):
-		return Resolved
-	case r.allowed != nil && len(slices.DeleteFunc(declared, isAmong(r.allowed...))) == 0:
+	if state != NotFound && r.allowed != nil && len(slices.DeleteFunc(declared, isAllowed)) == 0 {
 		return Resolved // a policy that allows all ports of its pods, and one more, blocks nothing
-	case r.Port.Type == intstr.String:
-		return NoSuchPort
-	case slices.ContainsFunc(selected, r.isMentionedIn):
-		return Resolved
 	}
-	return PortNotDeclared
+	return state
 }
 
 func (r Reference) selectedPods(all Objects) (selected []*corev1.PodTemplateSpec) {
-	for _, kind := range []string{"Deployment", "StatefulSet", "DaemonSet", "Pod"} {
+	for _, kind := range []string{"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Pod"} {
 		for _, obj := range all.List(kind, r.To.Namespace) {
 			if pod := podOf(obj); pod != nil && r.Selector.Matches(labels.Set(pod.Labels)) {
 				selected = append(selected, pod)
@@ -150,19 +143,6 @@ func (r Reference) selectedPods(all Objects) (selected []*corev1.PodTemplateSpec
 		}
 	}
 	return selected
-}
-
-// isMentionedIn reports whether a probe, an argument or a variable of a pod has the port number.
-func (r Reference) isMentionedIn(pod *corev1.PodTemplateSpec) bool {
-	number := regexp.MustCompile(fmt.Sprintf(`[^\w.-]%d[^\w.-]`, r.Port.IntVal))
-	return slices.ContainsFunc(slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers), func(c corev1.Container) bool {
-		settings := []any{c.Command, c.Args, c.Env}
-		for _, probe := range []*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe} {
-			settings = append(settings, cmp.Or(probe, &corev1.Probe{}).ProbeHandler)
-		}
-		text, _ := json.Marshal(settings) // of types that are made for it
-		return number.Match(text)
-	})
 }
 
 // podOf returns a pod, or the template of a workload whose pods keep running. Otherwise it is nil.
@@ -176,6 +156,10 @@ func podOf(obj plan.Object) *corev1.PodTemplateSpec {
 		return &obj.Spec.Template
 	case *appsv1.DaemonSet:
 		return &obj.Spec.Template
+	case *appsv1.ReplicaSet:
+		if len(obj.OwnerReferences) == 0 { // otherwise it may be an old revision
+			return &obj.Spec.Template
+		}
 	}
 	return nil
 }

@@ -29,7 +29,8 @@ func TestResolve(t *testing.T) {
 	cluster := snapshot.New(time.Time{},
 		object(t, "v1", "Service", "spec: {selector: {app: web}, ports: [{name: main, port: 80}]}"),
 		object(t, "apps/v1", "Deployment", `spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [
-			{name: app, args: ['--metrics=:9090'], ports: [{name: http, containerPort: 8080}]}]}}}`))
+			{name: app, args: ['--metrics=:9090'], env: [{name: CART, value: 'cart:80'}],
+			ports: [{name: http, containerPort: 8080}]}]}}}`))
 	const network, route, policy = "networking.k8s.io/v1", gatewayAPI + "/v1", "spec: {podSelector: {}, ingress: [{ports: [%s]}]}"
 	for _, test := range []struct{ apiVersion, kind, rest, want string }{
 		{"v1", "Service", "spec: {selector: {app: web}, ports: [{port: 8080}, {port: 9090}, {port: 1, targetPort: http}]}", ""},

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
@@ -280,45 +279,20 @@ func WhyOnlyLocal(cluster *subject.Cluster, service *corev1.Service) string {
 		policy, words.List(words.NamesOf(without)))
 }
 
-// whyIsolated says that NetworkPolicies admit no traffic to a port of a Service, from anywhere.
+// whyIsolated says that NetworkPolicies admit no traffic to any port of a Service, from anywhere.
 // Policies that admit only some clients may be right.
-func whyIsolated(cluster *subject.Cluster, service *corev1.Service) *finding.Finding {
-	if !cluster.Knows("NetworkPolicy") {
+func whyIsolated(cluster *subject.Cluster, service *corev1.Service) (found *finding.Finding) {
+	if len(cluster.List("NetworkPolicy", service.Namespace)) == 0 {
 		return nil
 	}
-	behind := PathOf(cluster, service).Behind
-	if len(behind) == 0 {
-		return nil
-	}
-	pod := behind[0].template
-	if len(behind[0].pods) > 0 {
-		pod = asTemplate(behind[0].pods[0])
-	}
-	policies := references.Policies(cluster, service.Namespace, pod, networkingv1.PolicyTypeIngress)
-	ports := targetsOf(service, behind[0])
-	if len(policies) == 0 || len(ports) == 0 {
-		return nil
-	}
-	for _, policy := range policies {
-		for _, rule := range policy.Spec.Ingress {
-			if slices.ContainsFunc(ports, func(port int32) bool { return admitsPort(rule.Ports, port) }) {
-				return nil
-			}
+	for _, port := range references.Of(service) {
+		blocking := port.Blocking(cluster)
+		if len(blocking) == 0 {
+			return nil
 		}
+		found = cmp.Or(found, isolatedBy(blocking[0], fmt.Sprintf("allows no traffic to port %s of the pods", port.Port)))
 	}
-	return isolatedBy(policies[0], fmt.Sprintf("allows no traffic to port %d of the pods", ports[0]))
-}
-
-func asTemplate(pod *corev1.Pod) *corev1.PodTemplateSpec {
-	return &corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec}
-}
-
-// admitsPort reports whether the ports of a rule may include a number. A named port may be any.
-func admitsPort(ports []networkingv1.NetworkPolicyPort, number int32) bool {
-	return len(ports) == 0 || slices.ContainsFunc(ports, func(port networkingv1.NetworkPolicyPort) bool {
-		return port.Port == nil || port.Port.Type == intstr.String ||
-			port.Port.IntVal <= number && number <= ptr.Deref(port.EndPort, port.Port.IntVal)
-	})
+	return found
 }
 
 func isolatedBy(policy *networkingv1.NetworkPolicy, what string) *finding.Finding {
@@ -343,7 +317,8 @@ func AddPolicy(p subject.Pod, found *finding.Finding) {
 	if !found.IsSymptom() || !isDropped.MatchString(last) {
 		return
 	}
-	policies := references.Policies(p.Cluster, p.Namespace, asTemplate(p.Pod), networkingv1.PolicyTypeEgress)
+	pod := &corev1.PodTemplateSpec{ObjectMeta: p.ObjectMeta, Spec: p.Spec}
+	policies := references.Policies(p.Cluster, p.Namespace, pod, networkingv1.PolicyTypeEgress)
 	if len(policies) > 0 {
 		policy := isolatedBy(policies[0], "restricts the egress of the pod")
 		found.Add("%s", policy.Cause)

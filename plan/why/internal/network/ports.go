@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
+	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
@@ -128,50 +129,13 @@ func (s Path) lacks(port corev1.ServicePort, b Backend) bool {
 		!slices.ContainsFunc(b.selectedBy(s.Service), func(pod *corev1.Pod) bool { return !lacksPort(port, &pod.Spec) })
 }
 
-// lacksPort reports whether a pod declares ports, but not the target of a port of a Service. A
-// number in a probe, an argument or a variable shows that the container may listen there.
+// lacksPort reports whether a pod seems to lack the target of a port of a Service. A pod that
+// declares no port at all may listen on any number.
 func lacksPort(port corev1.ServicePort, pod *corev1.PodSpec) bool {
-	number, exists := endpoints.TargetPort(port, pod)
-	declared := endpoints.ContainerPorts(pod)
-	if !exists || len(declared) == 0 {
-		return !exists
-	}
-	protocols := map[corev1.Protocol]bool{}
-	for _, p := range declared {
-		if p.ContainerPort == number {
-			protocols[endpoints.Protocol(p.Protocol)] = true
-		}
-	}
-	if len(protocols) > 0 {
-		return !protocols[endpoints.Protocol(port.Protocol)]
-	}
-	isMentioned := regexp.MustCompile(fmt.Sprintf(`(^|[^\w.-])%d($|[^\w.-])`, number)).MatchString
-	return !slices.ContainsFunc(slices.Concat(pod.InitContainers, pod.Containers), func(c corev1.Container) bool {
-		words := slices.Concat(c.Command, c.Args)
-		for _, variable := range c.Env {
-			if !clientAddress.MatchString(variable.Value) {
-				words = append(words, variable.Value)
-			}
-		}
-		for _, probe := range []*corev1.Probe{c.StartupProbe, c.ReadinessProbe, c.LivenessProbe} {
-			switch {
-			case probe == nil:
-			case probe.HTTPGet != nil:
-				words = append(words, probe.HTTPGet.Port.String())
-			case probe.TCPSocket != nil:
-				words = append(words, probe.TCPSocket.Port.String())
-			case probe.GRPC != nil:
-				words = append(words, fmt.Sprint(probe.GRPC.Port))
-			case probe.Exec != nil:
-				words = append(words, probe.Exec.Command...)
-			}
-		}
-		return slices.ContainsFunc(words, isMentioned)
-	})
+	state := references.ResolveTarget(port, pod)
+	return state == references.NoSuchPort ||
+		state == references.PortNotDeclared && len(endpoints.ContainerPorts(pod)) > 0
 }
-
-// clientAddress is the address of another server, as in cart:8080.
-var clientAddress = regexp.MustCompile(`(^|//|@)[a-z][\w.-]*:\d+`)
 
 // targetsOf returns the ports of a backend to which a Service forwards.
 func targetsOf(service *corev1.Service, b Backend) (numbers []int32) {
