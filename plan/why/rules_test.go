@@ -2,10 +2,14 @@ package why
 
 import (
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
 	"path/filepath"
 	"reflect"
 	"regexp"
-	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -42,7 +46,11 @@ func TestEveryRuleFires(t *testing.T) {
 	logs := func(*corev1.Pod, string, bool) string { return "cannot open the database" }
 	crashing := readCluster(t, "testdata/crash-exit-1.yaml")
 	record(explain(Options{Logs: logs}.inquiry(crashing), plan.RefTo(crashing.List("Pod", "")[0])))
-	for _, rule := range slices.Concat(rulesInOrder(t), tableRows(t)) {
+	rules := rulesInOrder(t)
+	for _, r := range tableRows(t) {
+		rules = append(rules, r.place)
+	}
+	for _, rule := range rules {
 		if !fired[rule] {
 			t.Errorf("%s never fires: add a case to testdata, or delete it", rule)
 		}
@@ -76,21 +84,53 @@ func rulesInOrder(t *testing.T) (names []string) {
 	return names
 }
 
-// tableRows returns the file and the line of each row of each table.
-func tableRows(t *testing.T) (places []string) {
+// TestNoRowMatchesEverything: only the last row of a table may take a message that nobody knows.
+func TestNoRowMatchesEverything(t *testing.T) {
+	for _, r := range tableRows(t) {
+		matchesUnknown := regexp.MustCompile(r.pattern).MatchString("it has gone wrong in other words")
+		if r.pattern == "" || matchesUnknown && !r.isLast {
+			t.Errorf("the row at %s matches everything", r.place)
+		}
+	}
+}
+
+// row is a row of a table.
+type row struct {
+	place, pattern string
+	isLast         bool
+}
+
+// tableRows reads the rows of all tables from the source, because the tables are not exported.
+func tableRows(t *testing.T) (rows []row) {
 	files, _ := filepath.Glob("internal/*/*.go")
-	row := regexp.MustCompile(`^\tsubject\.(?:On|Soon)\(`)
-	for _, file := range files {
-		for i, line := range strings.Split(read(t, file), "\n") {
-			if row.MatchString(line) {
-				places = append(places, fmt.Sprintf("%s:%d", strings.TrimPrefix(filepath.ToSlash(file), "internal/"), i+1))
+	positions := token.NewFileSet()
+	for _, name := range files {
+		file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			table, isLiteral := node.(*ast.CompositeLit)
+			if !isLiteral || table.Type == nil || types.ExprString(table.Type) != "[]subject.Row" {
+				continue
+			}
+			for i, element := range table.Elts {
+				line := positions.Position(element.Pos()).Line
+				pattern := types.ExprString(element.(*ast.CallExpr).Args[1])
+				if literal, err := strconv.Unquote(pattern); err == nil {
+					pattern = literal
+				} else {
+					pattern = regexp.QuoteMeta(pattern) // it is made of constants
+				}
+				place := fmt.Sprintf("%s:%d", strings.TrimPrefix(filepath.ToSlash(name), "internal/"), line)
+				rows = append(rows, row{place, pattern, i == len(table.Elts)-1})
 			}
 		}
 	}
-	if len(places) < 100 {
-		t.Fatal("the tables have only these rows:", places)
+	if len(rows) < 100 {
+		t.Fatal("the tables have only these rows:", rows)
 	}
-	return places
+	return rows
 }
 
 // message is a line of testdata/messages.txt: a case in which one message replaces another.
