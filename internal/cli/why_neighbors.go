@@ -103,7 +103,18 @@ func (p program) withNeighbors(o whyOptions, cluster *snapshot.Cluster, answers 
 		output, _ := p.kubectl(nil, append(args, "-o", "json")...) // there is output even if one of the kinds is forbidden
 		return validObjects(manifest.ReadItems("the cluster", output))
 	}
-	cluster = withObjects(cluster, get(o.NamespacedArgs("get", "ingresses.networking.k8s.io,networkpolicies.networking.k8s.io")...))
+	var namespaced, others []string
+	for _, kind := range kinds.With(kinds.Signs) {
+		switch {
+		case kind.Namespaced:
+			namespaced = append(namespaced, kind.Qualified())
+		case kind.Name != "Namespace" || o.AllNamespaces: // only that list shows a Namespace
+			others = append(others, kind.Qualified())
+		}
+	}
+	cluster = withObjects(cluster, slices.Concat(
+		get(o.NamespacedArgs("get", strings.Join(namespaced, ","))...),
+		get(o.GlobalArgs("get", strings.Join(others, ","))...)))
 	tried := map[string]bool{}
 	for range 5 { // owners have owners
 		var found []plan.Object

@@ -2,11 +2,15 @@ package cli
 
 import (
 	"errors"
+	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
 // TestWhyReadsLogs: a container that crashes has said why in its log. Only a cluster has logs.
@@ -105,6 +109,46 @@ func TestWhyOwner(t *testing.T) {
 	} {
 		if got := session(strings.Fields(args), ownedPod); !strings.Contains(got, want) {
 			t.Errorf("%s does not say %q:\n%s", args, want, got)
+		}
+	}
+}
+
+// TestWhyReadsSigns: a cluster is asked for the kinds that only show signs of trouble.
+func TestWhyReadsSigns(t *testing.T) {
+	const old = `"2020-01-01T00:00:00Z"`
+	cluster := map[string]string{
+		"services": `{apiVersion: v1, kind: Service, metadata: {name: web, namespace: default},
+			spec: {selector: {app: web}, ports: [{port: 80}]}}`,
+		"pods": `{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default, labels: {app: web}},
+			spec: {nodeName: n1, containers: [{name: web}]},
+			status: {phase: Running, podIP: 10.0.0.1, conditions: [{type: Ready, status: "True", lastTransitionTime: ` + old + `}]}}`,
+	}
+	const slice = `{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: web, namespace: default,
+		labels: {kubernetes.io/service-name: web}, annotations: {endpoints.kubernetes.io/last-change-trigger-time: %s}}}`
+	for _, test := range []struct{ args, resource, object, want string }{
+		{"why svc/web", "endpointslices.discovery.k8s.io", fmt.Sprintf(slice, old), "differ from its pods"},
+		{"why svc/web", "endpointslices.discovery.k8s.io", fmt.Sprintf(slice, `"2100-01-01T00:00:00Z"`), "from pod/web.\n"},
+		{"why svc/web", "apiservices.apiregistration.k8s.io", `{apiVersion: apiregistration.k8s.io/v1, kind: APIService,
+			metadata: {name: v1.shop}, spec: {service: {namespace: default, name: web}},
+			status: {conditions: [{type: Available, status: "False"}]}}`, "APIService v1.shop is not Available"},
+		{"why -A", "namespaces", `{apiVersion: v1, kind: Namespace, metadata: {name: gone, deletionTimestamp: ` + old + `}}`,
+			"Namespace gone is still terminating"},
+	} {
+		served := maps.Clone(cluster)
+		served[test.resource] = test.object
+		p, stdout, stderr := newProgram("")
+		p.kubectl = func(_ []byte, args ...string) ([]byte, error) {
+			var items []string
+			for resource := range strings.SplitSeq(args[slices.Index(args, "get")+1], ",") {
+				if object, isServed := served[resource]; isServed {
+					items = append(items, object)
+				}
+			}
+			return yaml.ToJSON([]byte("apiVersion: v1\nkind: List\nitems: [" + strings.Join(items, ",") + "]"))
+		}
+		p.run(strings.Fields(test.args))
+		if !strings.Contains(stdout.String(), test.want) {
+			t.Errorf("%s with %s does not say %q:\n%s%s", test.args, test.resource, test.want, stdout, stderr)
 		}
 	}
 }

@@ -197,7 +197,7 @@ func (c Client) ListAll(f Flags, use kinds.Use, warnings io.Writer) (Listing, er
 // not all clusters serve.
 func SaveCommand() string {
 	var names []string
-	for _, kind := range kinds.With(kinds.Required | kinds.Why | kinds.Preview) {
+	for _, kind := range kinds.With(kinds.Required | kinds.Why | kinds.Signs | kinds.Preview) {
 		if !kind.Has(kinds.NamesOnly | kinds.Recent) {
 			names = append(names, cmp.Or(kind.ShortName, kind.Resource))
 		}

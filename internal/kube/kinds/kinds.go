@@ -34,6 +34,8 @@ const (
 	Exact
 	// Scripted kinds are known to the kubectl of a session file.
 	Scripted
+	// Signs kinds show signs of trouble. Why reads them once for an answer, as far as the user may.
+	Signs
 )
 
 // Kind is a built-in kind in its most stable API version.
@@ -64,13 +66,13 @@ var table = []Kind{
 
 	{"Event", "v1", "events", "ev", namespaced, Why | Preview | Exact | Scripted},
 	{"Node", "v1", "nodes", "no", clusterScoped, around | Scheduling | Exact | Scripted},
-	{"Namespace", "v1", "namespaces", "ns", clusterScoped, Preview | Simulated | Scheduling | Scripted},
+	{"Namespace", "v1", "namespaces", "ns", clusterScoped, Preview | Signs | Simulated | Scheduling | Scripted},
 	{"ResourceQuota", "v1", "resourcequotas", "quota", namespaced, around},
 	{"LimitRange", "v1", "limitranges", "limits", namespaced, around},
 	{"PodDisruptionBudget", "policy/v1", "poddisruptionbudgets", "pdb", namespaced, around},
 	{"HorizontalPodAutoscaler", "autoscaling/v2", "horizontalpodautoscalers", "hpa", namespaced, Why | Preview},
 	{"Service", "v1", "services", "svc", namespaced, around | Scripted},
-	{"Ingress", "networking.k8s.io/v1", "ingresses", "ing", namespaced, Preview},
+	{"Ingress", "networking.k8s.io/v1", "ingresses", "ing", namespaced, Preview | Signs},
 
 	{"PersistentVolume", "v1", "persistentvolumes", "pv", clusterScoped, around | Scheduling | Exact | Scripted},
 	{"StorageClass", "storage.k8s.io/v1", "storageclasses", "sc", clusterScoped, around | Referenced | Scheduling | Scripted},
@@ -92,9 +94,9 @@ var table = []Kind{
 	{"ReplicationController", "v1", "replicationcontrollers", "rc", namespaced, Scalable},
 	{"EvictionRequest", "lifecycle.k8s.io/v1alpha1", "evictionrequests", "", namespaced, Recent | Scripted},
 	{"Endpoints", "v1", "endpoints", "ep", namespaced, 0},
-	{"EndpointSlice", "discovery.k8s.io/v1", "endpointslices", "", namespaced, 0},
+	{"EndpointSlice", "discovery.k8s.io/v1", "endpointslices", "", namespaced, Signs},
 	{"Lease", "coordination.k8s.io/v1", "leases", "", namespaced, 0},
-	{"NetworkPolicy", "networking.k8s.io/v1", "networkpolicies", "netpol", namespaced, 0},
+	{"NetworkPolicy", "networking.k8s.io/v1", "networkpolicies", "netpol", namespaced, Signs},
 	{"IngressClass", "networking.k8s.io/v1", "ingressclasses", "", clusterScoped, 0},
 	{"VolumeAttributesClass", "storage.k8s.io/v1", "volumeattributesclasses", "vac", clusterScoped, Recent},
 	{"Role", "rbac.authorization.k8s.io/v1", "roles", "", namespaced, 0},
@@ -102,7 +104,7 @@ var table = []Kind{
 	{"ClusterRole", "rbac.authorization.k8s.io/v1", "clusterroles", "", clusterScoped, 0},
 	{"ClusterRoleBinding", "rbac.authorization.k8s.io/v1", "clusterrolebindings", "", clusterScoped, 0},
 	{"CustomResourceDefinition", "apiextensions.k8s.io/v1", "customresourcedefinitions", "crd", clusterScoped, 0},
-	{"APIService", "apiregistration.k8s.io/v1", "apiservices", "", clusterScoped, 0},
+	{"APIService", "apiregistration.k8s.io/v1", "apiservices", "", clusterScoped, Signs},
 	{"MutatingWebhookConfiguration", admission, "mutatingwebhookconfigurations", "", clusterScoped, 0},
 	{"ValidatingWebhookConfiguration", admission, "validatingwebhookconfigurations", "", clusterScoped, 0},
 	{"ValidatingAdmissionPolicy", admission, "validatingadmissionpolicies", "", clusterScoped, 0},

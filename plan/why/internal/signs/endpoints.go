@@ -2,6 +2,8 @@ package signs
 
 import (
 	"fmt"
+	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -25,8 +27,16 @@ func Endpoints(cluster *subject.Cluster, service *corev1.Service) *finding.Findi
 	if !endpoints.HasSelector(service) || !cluster.Knows("Endpoints") && !cluster.Knows("EndpointSlice") {
 		return nil
 	}
-	ready, isSaved := readyEndpoints(cluster, service)
-	if !isSaved {
+	own := words.Keep(cluster.List("EndpointSlice", service.Namespace), func(slice plan.Object) bool {
+		return slice.GetLabels()[discoveryv1.LabelServiceName] == service.Name
+	})
+	// The pods were read at another moment, so endpoints that have just changed may be ahead of them.
+	hasJustChanged := func(slice plan.Object) bool {
+		at, err := time.Parse(time.RFC3339, slice.GetAnnotations()[corev1.EndpointsLastChangeTriggerTime])
+		return err == nil && cluster.Now().Sub(at) < subject.Late
+	}
+	ready, isSaved := readyEndpoints(cluster, service, own)
+	if !isSaved || slices.ContainsFunc(own, hasJustChanged) {
 		return nil
 	}
 	for _, e := range endpoints.Of(service, network.PathOf(cluster, service).Selected) {
@@ -52,12 +62,10 @@ func Endpoints(cluster *subject.Cluster, service *corev1.Service) *finding.Findi
 	return nil
 }
 
-// readyEndpoints returns the names of the pods that the saved objects list as ready.
-func readyEndpoints(cluster *subject.Cluster, service *corev1.Service) (ready map[string]bool, isSaved bool) {
+// readyEndpoints returns the names of the pods that the EndpointSlices of a Service list as ready.
+// Without any, it reads the Endpoints.
+func readyEndpoints(cluster *subject.Cluster, service *corev1.Service, own []plan.Object) (ready map[string]bool, isSaved bool) {
 	ready = map[string]bool{}
-	own := words.Keep(cluster.List("EndpointSlice", service.Namespace), func(slice plan.Object) bool {
-		return slice.GetLabels()[discoveryv1.LabelServiceName] == service.Name
-	})
 	for _, slice := range subject.Typed[discoveryv1.EndpointSlice](own) {
 		for _, e := range slice.Endpoints {
 			if e.TargetRef != nil && ptr.Deref(e.Conditions.Ready, true) {
