@@ -14,6 +14,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
 	"github.com/kubeplan/kubeplan/internal/kube/events"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
@@ -62,7 +63,13 @@ func WhyInvalid(w Workload) *finding.Finding {
 
 // WhyPodsRefused says why the API server does not create the pods that the workload lacks.
 func WhyPodsRefused(w Workload) *finding.Finding {
-	if len(w.Waits) == 0 && w.result.Empty() {
+	// If a pod of another owner has the name of the next pod, the refusal is only the symptom.
+	_, isStatefulSet := w.Object.(*appsv1.StatefulSet)
+	isNameTaken := isStatefulSet && slices.ContainsFunc(w.Waits, func(wait plan.Wait) bool {
+		pod, isPod := w.Cluster.Get(wait.Object).(*corev1.Pod)
+		return isPod && objects.ControllerOf(pod) != w.GetUID()
+	})
+	if len(w.Waits) == 0 && w.result.Empty() || isNameTaken {
 		return nil
 	}
 	return admission.Refused(w.Cluster, w.Object)
