@@ -26,6 +26,7 @@ var signRules = []rule[object]{
 	on(signs.Restarts),
 	on(signs.FailedRecently),
 	on(signs.PodSize),
+	on(signs.StatusLags),
 	on(signs.ClaimSize),
 	on(network.WhyNoAddress),
 	on(signs.Endpoints),

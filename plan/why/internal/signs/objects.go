@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -74,6 +76,42 @@ func RepeatedWarning(cluster *subject.Cluster, obj plan.Object) *finding.Finding
 		},
 		Fixes: []fix.Command{fix.Look(ref.Namespace, "describe %s", ref)},
 		Minor: warning.Reason == "DNSConfigForming", // all pods of a node with four name servers have it
+	}
+}
+
+// StatusLags finds a workload whose status does not count pods that have long been available.
+// Kubernetes and the tools that wait for a rollout go by that status.
+func StatusLags(cluster *subject.Cluster, workload plan.Object) *finding.Finding {
+	var counted int32
+	switch workload := workload.(type) { // a Deployment only adds up its ReplicaSets
+	case *appsv1.ReplicaSet:
+		counted = workload.Status.AvailableReplicas
+	case *appsv1.StatefulSet:
+		counted = workload.Status.ReadyReplicas // older versions do not count available pods
+	case *appsv1.DaemonSet:
+		counted = workload.Status.NumberAvailable + workload.Status.NumberMisscheduled
+	default:
+		return nil
+	}
+	if seen, _ := workloads.Counted(workload); seen == 0 || workloads.Status(workload).Done {
+		return nil
+	}
+	// The files of a support bundle are saved minutes apart.
+	due := time.Duration(workloads.MinReadySeconds(workload))*time.Second + subject.Late
+	available := words.Keep(cluster.PodsOf(workload), func(pod *corev1.Pod) bool {
+		since := pods.ReadySince(pod)
+		return pods.IsActive(pod) && pods.IsReady(pod) && !since.IsZero() && cluster.Now().Sub(since) > due
+	})
+	if len(available) <= int(counted) {
+		return nil
+	}
+	ref := plan.RefTo(workload)
+	return &finding.Finding{
+		Reason: reasons.ControllerUnavailable,
+		Cause: fmt.Sprintf("the status of %s counts only %d of %s that became ready long ago",
+			kinds.Short(ref), counted, text.Count(len(available), "pod")),
+		Fixes: []fix.Command{fix.Look("kube-system", "get pods -l component=kube-controller-manager").
+			With("check that kube-controller-manager is running, and that its clock agrees with the nodes")},
 	}
 }
 
