@@ -67,7 +67,7 @@ func TestAnswersAsAClass(t *testing.T) {
 			problems := brokenRules(cluster, answer)
 			isSame := answer.Reason == before.Reason && answer.Culprit == before.Culprit && answer.State == before.State
 			isThinner := (answer.Reason == before.Reason || slices.Contains(thinReasons, answer.Reason)) && (answer.State == Done) == (before.State == Done)
-			if v.mayGetThinner && slices.Contains(onlyInEvents, nameOf(file)) {
+			if v.mayGetThinner && slices.Contains(want.needs, "events") {
 				continue
 			}
 			if !isSame && !(v.mayGetThinner && isThinner) {

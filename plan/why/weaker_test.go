@@ -15,14 +15,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
-// onlyInEvents are the cases that nothing but events or messages can tell.
-var onlyInEvents = []string{"autoscaler-against-git", "new-node-is-coming", "deployment-at-partition"}
-
-// onlyInPods are the cases in which the status of the workload does not show the answer.
-var onlyInPods = []string{"daemon-crashes-without-nodes", "deployment-at-partition", "service-names-other-port"}
-
 // TestLessInput leaves out what people may not have saved. The answers may be weaker, but not
-// wrong: no alarm for what is fine, and no "done" for what is stuck.
+// wrong: no alarm for what is fine, and no "done" for what is stuck. If only pods or events can
+// show the state of a case, its header says so with "needs".
 func TestLessInput(t *testing.T) {
 	without := func(kinds ...string) func(int, string) bool {
 		return func(_ int, kind string) bool { return !slices.Contains(kinds, kind) }
@@ -56,7 +51,7 @@ func TestLessInput(t *testing.T) {
 			whole := snapshot.New(time.Time{}, all...)
 			cluster := snapshot.New(whole.Now(), kept...)
 			lacksPods := len(cluster.List("Pod", "")) < len(whole.List("Pod", ""))
-			if lacksPods && slices.Contains(onlyInPods, nameOf(file)) {
+			if lacksPods && slices.Contains(want.needs, "pods") {
 				continue
 			}
 			answer := Explain(cluster, find(t, cluster, want.why))
@@ -65,7 +60,7 @@ func TestLessInput(t *testing.T) {
 			if want.state == "done" && answer.State != Done && !strings.HasPrefix(name, "no ReplicaSets") {
 				t.Errorf("%s with %s is done:\n%s", nameOf(file), name, answer)
 			}
-			if (isFalseAlarm || isFalseCalm) && (cluster.Knows("Event") || !slices.Contains(onlyInEvents, nameOf(file))) {
+			if (isFalseAlarm || isFalseCalm) && (cluster.Knows("Event") || !slices.Contains(want.needs, "events")) {
 				t.Errorf("%s with %s is %s:\n%s", nameOf(file), name, want.state, answer)
 			}
 		}

@@ -4,6 +4,7 @@
 # reason: ReplicasFlapping
 # blames: deploy/web
 # first: 5; 2; autoscaler
+# needs: events
 apiVersion: v1
 kind: List
 items:

@@ -4,6 +4,7 @@
 # reason: CrashLoopBackOff
 # blames: pod/shipper-6krgp
 # first: exits with code 1
+# needs: pods
 apiVersion: v1
 kind: List
 items:

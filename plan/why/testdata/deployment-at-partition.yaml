@@ -2,6 +2,7 @@
 # why: deploy/web
 # state: done
 # first: held at its partition
+# needs: pods; events
 apiVersion: v1
 kind: List
 items:

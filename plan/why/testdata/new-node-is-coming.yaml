@@ -5,6 +5,7 @@
 # blames: pod/web-6d8f9c7b5d-x2k4p
 # first: adding a node
 # never: requests; stuck
+# needs: events
 apiVersion: v1
 kind: List
 items:

@@ -4,6 +4,7 @@
 # reason: TargetPortNotFound
 # blames: service/web
 # first: targetPort http
+# needs: pods
 apiVersion: v1
 kind: List
 items:

@@ -5,6 +5,7 @@
 # reason: ControllerUnavailable
 # blames: rs/web
 # first: but the status; counts only 0 of 1 pod
+# needs: pods
 apiVersion: v1
 kind: List
 items:
