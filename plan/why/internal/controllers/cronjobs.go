@@ -232,7 +232,8 @@ func WhyNoRun(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding {
 			Cause: fmt.Sprintf("the CronJob has missed more than 100 runs, so no run has started for %s",
 				words.Duration(cluster.Now().Sub(since.Time))),
 			Detail: words.Reported(event.Message),
-			Fixes: []fix.Command{fix.ChangeSpec("patch", plan.RefTo(cj), "-p", `{"spec":{"startingDeadlineSeconds":200}}`).
+			Fixes: []fix.Command{fix.ChangeSpec("patch", plan.RefTo(cj), "-p",
+				`{"spec":{"startingDeadlineSeconds":200}}`).
 				With("the controller then counts only the runs that were missed in the last 200 seconds")},
 		}
 	}

@@ -45,6 +45,7 @@ func heldPod(w Workload, sts *appsv1.StatefulSet) (held *corev1.Pod, message str
 				return pod, wait.Reason
 			}
 		}
+		// A condition has no field for an object, so only its message names the pod.
 		for _, c := range sts.Status.Conditions {
 			isCurrent := sts.Status.ObservedGeneration >= sts.Generation && pod.DeletionTimestamp == nil &&
 				!c.LastTransitionTime.Before(&pod.CreationTimestamp)

@@ -290,7 +290,9 @@ func whyIsolated(cluster *subject.Cluster, service *corev1.Service) (found *find
 		if len(blocking) == 0 {
 			return nil
 		}
-		found = cmp.Or(found, isolatedBy(blocking[0], fmt.Sprintf("allows no traffic to port %s of the pods", port.Port)))
+		if found == nil {
+			found = isolatedBy(blocking[0], fmt.Sprintf("allows no traffic to port %s of the pods", port.Port))
+		}
 	}
 	return found
 }

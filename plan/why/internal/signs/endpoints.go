@@ -30,7 +30,7 @@ func Endpoints(cluster *subject.Cluster, service *corev1.Service) *finding.Findi
 	own := words.Keep(cluster.List("EndpointSlice", service.Namespace), func(slice plan.Object) bool {
 		return slice.GetLabels()[discoveryv1.LabelServiceName] == service.Name
 	})
-	// The pods were read at another moment, so endpoints that have just changed may be ahead of them.
+	// The pods were read at another moment. Endpoints that have just changed may be ahead of them.
 	hasJustChanged := func(slice plan.Object) bool {
 		at, err := time.Parse(time.RFC3339, slice.GetAnnotations()[corev1.EndpointsLastChangeTriggerTime])
 		return err == nil && cluster.Now().Sub(at) < subject.Late
@@ -63,9 +63,9 @@ func Endpoints(cluster *subject.Cluster, service *corev1.Service) *finding.Findi
 }
 
 // readyEndpoints returns the names of the pods that the EndpointSlices of a Service list as ready.
-// Without any, it reads the Endpoints.
-func readyEndpoints(cluster *subject.Cluster, service *corev1.Service, own []plan.Object) (ready map[string]bool, isSaved bool) {
-	ready = map[string]bool{}
+// Without any, it reads the Endpoints. It returns false if the input has neither.
+func readyEndpoints(cluster *subject.Cluster, service *corev1.Service, own []plan.Object) (map[string]bool, bool) {
+	ready := map[string]bool{}
 	for _, slice := range subject.Typed[discoveryv1.EndpointSlice](own) {
 		for _, e := range slice.Endpoints {
 			if e.TargetRef != nil && ptr.Deref(e.Conditions.Ready, true) {

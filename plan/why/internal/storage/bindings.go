@@ -48,9 +48,11 @@ var bindings = []subject.Row{
 			return finding.Finding{
 				Cause: fmt.Sprintf("StorageClass %s provisions no volumes, and no PersistentVolume matches PVC %s",
 					className(p, match[1]), match[1]),
-				Fixes: []fix.Command{fix.Look("", "get pv").
-					With("look for an Available volume that has this StorageClass and is large enough"), fix.Look(p.Namespace,
-					"describe pvc %s", match[1])},
+				Fixes: []fix.Command{
+					fix.Look("", "get pv").
+						With("look for an Available volume that has this StorageClass and is large enough"),
+					fix.Look(p.Namespace, "describe pvc %s", match[1]),
+				},
 			}
 		}),
 	subject.Soon(reasons.ProvisioningFailed,

@@ -130,7 +130,8 @@ func WhyHeldElsewhere(p subject.Pod, volume, user string) finding.Finding {
 	switch {
 	case holder != nil && nodes.IsUnreachable(holder):
 		ill := nodes.WhyUnhealthy(p.Cluster, holder)
-		found.Cause = words.Short("node", holder.Name) + " holds the volume, and is NotReady. Its kubelet posts no status"
+		found.Cause = words.Short("node", holder.Name) +
+			" holds the volume, and is NotReady. Its kubelet posts no status"
 		found.Facts = words.LongName("node", holder.Name)
 		found.Culprit = plan.RefTo(holder)
 		found.Detail = ill.Detail

@@ -129,7 +129,8 @@ func (p Pod) changeTemplate(change func(workload plan.Ref) fix.Command) []fix.Co
 	case *appsv1.StatefulSet:
 		rolling, index := w.Spec.UpdateStrategy.RollingUpdate, IndexIn(w, p.Name)
 		if rolling != nil && index < ptr.Deref(rolling.Partition, 0) { // a new pod would get the old template again
-			lower := fix.ChangeSpec("patch", workload, "-p", fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}`, index))
+			lower := fix.ChangeSpec("patch", workload, "-p",
+				fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}`, index))
 			if p.Labels[appsv1.ControllerRevisionHashLabelKey] == w.Status.UpdateRevision {
 				commands = append(commands, lower)
 			} else {

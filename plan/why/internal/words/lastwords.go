@@ -46,7 +46,8 @@ var (
 	telling  = regexp.MustCompile(`(?i)panic|fatal|error|exception|fail|denied|refused|no such|not found|invalid|missing|can't|(?:can|could)(?: ?no|n')t|unable|unknown|unrecognized|illegal|forbidden|unauthorized|timed out|already in use|required|must be|not (?:set|defined|permitted|exist|supported)`)
 	usage    = regexp.MustCompile(`^\s*(?:Usage|USAGE|usage)(?: of \S+)?:`)
 	harmless = regexp.MustCompile(`^(?i:trace|debug|info|notice|warn|[IW]$)`)
-	aside    = regexp.MustCompile(`^\s+(?:at|from|in|File) |^\s*\.\.\. \d+ more|^goroutine \d|^note: |^exit status \d+$|check the logs|^Error occurred at line|` +
+	aside    = regexp.MustCompile(`^\s+(?:at|from|in|File) |^\s*\.\.\. \d+ more|^goroutine \d|^note: |` +
+		`^exit status \d+$|check the logs|^Error occurred at line|` +
 		`the following[^:]*:?\s*$|` + // it only announces the next line
 		`^[\w./*()-]+\([0-9a-fx{}?, .]*\)\s*$|^\s+\S+\.go:\d+`) // the two lines of a frame of Go
 

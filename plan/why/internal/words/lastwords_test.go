@@ -8,7 +8,8 @@ func TestLastWords(t *testing.T) {
 		{"one line", "cannot start", "cannot start"},
 		{"a line that says nothing follows", "open config.yaml: no such file\nbye\n\n", "open config.yaml: no such file"},
 		{"Go", "panic: no database\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:5 +0x1d\nexit status 2\n", "panic: no database"},
-		{"Go, with a telling name in the stack", "F0102 03:04:05.123456 1 main.go:9] no schema\ngoroutine 1 [running]:\nlog.Fatalf(...)\n\t/src/errors.go:5\nmain.fail(0x1c, {0x0, 0x2?})\n", "no schema"},
+		{"Go, with a telling name in the stack", "F0102 03:04:05.123456 1 main.go:9] no schema\n" +
+			"goroutine 1 [running]:\nlog.Fatalf(...)\n\t/src/errors.go:5\nmain.fail(0x1c, {0x0, 0x2?})\n", "no schema"},
 		{"a list in the same line", "starting\nError: the following files are missing: a.js\n", "Error: the following files are missing: a.js"},
 		{"a list in the next line", "no such table\nit has failed with the following errors:\n", "no such table"},
 		{"Java", "Exception in thread \"main\" java.lang.IllegalStateException: cannot start\n\tat com.shop.Main.main(Main.java:12)\nCaused by: java.net.ConnectException: Connection refused\n\tat sun.nio.ch.Net.connect(Net.java:2)\n\t... 12 more\n", "java.net.ConnectException: Connection refused"},
