@@ -1,4 +1,4 @@
-// Package objects selects the objects of one Go type from a list.
+// Package objects selects the objects of one Go type from a list, and lets objects share memory.
 package objects
 
 import (

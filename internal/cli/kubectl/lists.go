@@ -30,7 +30,7 @@ func (r *Query) run(run Client) {
 	var output []byte
 	if output, r.Err = run(r.Stdin, r.Args...); r.namesIn == "" {
 		if len(output) > 0 { // what the user may read is there even after an error
-			r.Items = manifest.ReadItems("the cluster", output)
+			r.Items = manifest.Reader{IsReadOnly: true}.ReadItems("the cluster", output)
 		}
 		return
 	}

@@ -55,15 +55,18 @@ func (i Item) problem() error {
 
 // Items returns all objects of inputs that must be right as they are, such as manifests.
 func Items(inputs ...Input) ([]Item, error) {
-	dump := merge(inParallel(inputs, func(_ int, input Input) file { return readInput(input, false) }))
+	dump := merge(inParallel(inputs, func(_ int, input Input) file { return Reader{}.readInput(input, false) }))
 	return dump.Items, dump.Err()
 }
 
 // ReadDump returns the objects of inputs that were saved together. It corrects what redaction and
 // old API versions have done to saved objects. A support bundle has many files that are no objects,
 // so what cannot be read in a bundle is skipped. In a file that the user has named, it is an error.
-func ReadDump(inputs ...Input) Dump {
-	return merge(inParallel(inputs, func(_ int, input Input) file { return readInput(input, true) }))
+func ReadDump(inputs ...Input) Dump { return Reader{}.ReadDump(inputs...) }
+
+// ReadDump is like the function [ReadDump], with these options.
+func (r Reader) ReadDump(inputs ...Input) Dump {
+	return merge(inParallel(inputs, func(_ int, input Input) file { return r.readInput(input, true) }))
 }
 
 // file is what one input contains.
@@ -75,7 +78,7 @@ type file struct {
 	logs     map[Log]string
 }
 
-func readInput(input Input, isDump bool) file {
+func (r Reader) readInput(input Input, isDump bool) file {
 	if input.Err == nil {
 		input.Data, input.Err = decoded(input.Data)
 	}
@@ -84,27 +87,27 @@ func readInput(input Input, isDump bool) file {
 	}
 	// The decoder checks the syntax of each object. Only after an error is the whole text checked,
 	// which finds the line.
-	f := parse(input, isDump, func([]byte) bool { return true })
+	f := r.parse(input, isDump, func([]byte) bool { return true })
 	isJSONError := func(i Item) bool { return i.Err != nil && !json.Valid(i.JSON) }
 	if len(f.invalid) > 0 || slices.ContainsFunc(f.items, isJSONError) {
-		f = parse(input, isDump, json.Valid)
+		f = r.parse(input, isDump, json.Valid)
 	}
 	if isDump && len(f.invalid) > 0 {
 		if quoted, isChanged := quoteMasks(input); isChanged {
-			f = parse(quoted, isDump, json.Valid)
+			f = r.parse(quoted, isDump, json.Valid)
 		}
 	}
 	f.logs = logsIn(input.Data)
 	return f
 }
 
-func parse(input Input, isDump bool, isValid func([]byte) bool) file {
+func (r Reader) parse(input Input, isDump bool, isValid func([]byte) bool) file {
 	f := file{Input: input}
 	for _, d := range documents(input.Name, input.Data, isValid) {
 		if d.Err != nil {
 			f.invalid = append(f.invalid, d.error())
 		} else {
-			f.items = append(f.items, ReadItems(d.Where, d.JSON)...)
+			f.items = append(f.items, r.ReadItems(d.Where, d.JSON)...)
 		}
 	}
 	for i := range f.items {

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -77,13 +78,26 @@ type header struct {
 // maxDepth is how deep lists may be nested in lists.
 const maxDepth = 10
 
-// ReadItems reads an object, or the objects of a list. Lists may contain lists. The items of a list
-// of one kind, such as a PodList, need not say their kind. A plain JSON array is a list, too.
-func ReadItems(where string, data []byte) []Item {
-	return readNested(where, data, metav1.TypeMeta{}, 0)
+// Reader has the options for large inputs.
+type Reader struct {
+	// IsReadOnly says that the caller changes no object. The objects of a list then share their
+	// equal parts: see [objects.Share].
+	IsReadOnly bool
+	// Progress is told how many more objects were read, and how many more were found in lists. It
+	// is called concurrently, and may be nil.
+	Progress func(read, found int)
 }
 
-func readNested(where string, data []byte, inList metav1.TypeMeta, depth int) []Item {
+// ReadItems reads an object, or the objects of a list. Lists may contain lists. The items of a list
+// of one kind, such as a PodList, need not say their kind. A plain JSON array is a list, too.
+func ReadItems(where string, data []byte) []Item { return Reader{}.ReadItems(where, data) }
+
+// ReadItems is like the function [ReadItems], with these options.
+func (r Reader) ReadItems(where string, data []byte) []Item {
+	return r.readNested(where, data, metav1.TypeMeta{}, 0)
+}
+
+func (r Reader) readNested(where string, data []byte, inList metav1.TypeMeta, depth int) []Item {
 	head := readHeader(data)
 	if head.Kind == "" && head.APIVersion == "" && inList.Kind != "" {
 		head.TypeMeta = inList
@@ -108,9 +122,41 @@ func readNested(where string, data []byte, inList metav1.TypeMeta, depth int) []
 	if head.items != nil && string(head.items) != "null" && (!isComplete || head.items[skipSpace(head.items, 0)] != '[') {
 		return []Item{{Where: where, Err: errors.New("items: must be a list")}}
 	}
-	return slices.Concat(inParallel(values, func(i int, value []byte) []Item {
-		return readNested(fmt.Sprintf("%s: items[%d]", where, i), value, element, depth+1)
+	r.report(0, len(values))
+	batches := slices.Collect(slices.Chunk(values, batchSize))
+	return slices.Concat(inParallel(batches, func(number int, batch [][]byte) []Item {
+		items := make([]Item, 0, len(batch))
+		for i, value := range batch {
+			place := fmt.Sprintf("%s: items[%d]", where, number*batchSize+i)
+			items = append(items, r.readNested(place, value, element, depth+1)...)
+		}
+		if r.IsReadOnly {
+			shareWithNeighbors(items)
+		}
+		r.report(len(batch), 0)
+		return items
 	})...)
+}
+
+// batchSize is how many items of a list one goroutine reads in a row.
+const batchSize = 128
+
+func (r Reader) report(read, found int) {
+	if r.Progress != nil {
+		r.Progress(read, found)
+	}
+}
+
+// shareWithNeighbors compares each object with the last one of its kind. Lists are sorted by name,
+// so the pods of a workload are neighbors.
+func shareWithNeighbors(items []Item) {
+	last := map[string]plan.Object{}
+	for _, item := range items {
+		if item.Object != nil {
+			objects.Share(item.Object, last[item.Ref.Kind])
+			last[item.Ref.Kind] = item.Object
+		}
+	}
 }
 
 // readHeader reads the header without the rest, which may be large.
