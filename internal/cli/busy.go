@@ -9,13 +9,25 @@ import (
 // quiet is how long work may take before a terminal shows its progress.
 const quiet = 2 * time.Second
 
-// busy shows in a terminal how far long work is, until done is called. The work counts its steps. If
-// total is 0, only the time is shown.
-func (p program) busy(work string, total int) (step, done func()) {
-	var steps atomic.Int64
-	step = func() { steps.Add(1) }
+// meter counts how much of some work is done. It is safe for concurrent use.
+type meter struct{ done, total atomic.Int64 }
+
+func (m *meter) add(done, total int) {
+	m.total.Add(int64(total))
+	m.done.Add(int64(done))
+}
+
+func (m *meter) set(done, total int) {
+	m.total.Store(int64(total))
+	m.done.Store(int64(done))
+}
+
+// busy shows in a terminal how long work has taken, until done is called. If the work counts its
+// units with the meter, busy also shows how far it is.
+func (p program) busy(work, units string) (m *meter, done func()) {
+	m = &meter{}
 	if p.terminal == nil {
-		return step, func() {}
+		return m, func() {}
 	}
 	stop, stopped := make(chan struct{}), make(chan struct{})
 	go func() {
@@ -37,13 +49,13 @@ func (p program) busy(work string, total int) (step, done func()) {
 			}
 			isShown = true
 			line := fmt.Sprintf("%s: %.0f s", work, time.Since(began).Seconds())
-			if total > 0 {
-				line = fmt.Sprintf("%s: %d of %d", work, steps.Load(), total)
+			if total := m.total.Load(); total > 0 {
+				line += fmt.Sprintf(", %d of %d %s", m.done.Load(), total, units)
 			}
 			fmt.Fprintf(p.terminal, "\r\x1b[K%s", line)
 		}
 	}()
-	return step, func() {
+	return m, func() {
 		close(stop)
 		<-stopped
 	}

@@ -16,15 +16,16 @@ func TestBusy(t *testing.T) {
 	}{
 		{true, time.Second, ""},
 		{false, time.Minute, ""},
-		{true, 2200 * time.Millisecond, "\r\x1b[Kreading: 1 of 3\r\x1b[K"},
+		{true, 2200 * time.Millisecond, "\r\x1b[Kreading: 2 s, 1 of 3 objects\r\x1b[K"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, _, stderr := newProgram("")
 			if test.isTerminal {
 				p.terminal = stderr
 			}
-			step, done := p.busy("reading", 3)
-			step()
+			meter, done := p.busy("reading", "objects")
+			meter.add(0, 3)
+			meter.add(1, 0)
 			time.Sleep(test.lasts)
 			done()
 			if got := stderr.String(); got != test.want {

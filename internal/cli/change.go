@@ -75,7 +75,7 @@ func (p program) readChange(o previewOptions) (*change, error) {
 	case o.asksServer():
 		err = p.askServer(o, c)
 	case len(o.base) > 0:
-		_, done := p.busy("simulating the base", 0)
+		_, done := p.busy("simulating the base", "")
 		defer done()
 		err = c.runBase(p.now())
 	}

@@ -35,7 +35,8 @@ func (p program) drain(o previewOptions) (int, error) {
 		o.drain.Admit, o.drain.Keys = q.admit, q.keysOf
 	}
 	var evacuation *forecast.Evacuation
-	_, done := p.busy("simulating the drain", 0)
+	meter, done := p.busy("simulating the drain", "pods")
+	o.drain.Progress = meter.set
 	err = q.inTwoPasses(func() (err error) {
 		evacuation, err = forecast.Drain(cluster, nodes, o.drain)
 		return err

@@ -74,9 +74,11 @@ func (p program) checkSubfolders(name string, isRecursive bool) error {
 
 // readDump reads what was saved from a cluster, and says in one line what it has skipped.
 func (p program) readDump(names []string) manifest.Dump {
+	meter, done := p.busy("reading", "objects")
 	inputs, invalid := p.unpack(true, names)
 	defer saveMemory(inputs)()
-	dump := manifest.ReadDump(inputs...)
+	dump := manifest.Reader{IsReadOnly: true, Progress: meter.add}.ReadDump(inputs...)
+	done()
 	dump.Invalid = append(invalid, dump.Invalid...)
 	if p.dumpLogs != nil {
 		maps.Copy(p.dumpLogs, dump.Logs)

@@ -14,12 +14,12 @@ import (
 // observe reads the cluster, or the files that stand for it. The time of files is when they were
 // saved, as far as their objects tell.
 func (p program) observe(o commonOptions) (*snapshot.Cluster, error) {
-	_, done := p.busy("reading", 0)
-	defer done()
 	if len(o.from) == 0 {
 		if !p.stdinTerminal {
 			fmt.Fprintln(p.stderr, "note: kubeplan is reading the cluster, not standard input. To read objects from a pipe, add --from -")
 		}
+		_, done := p.busy("reading the cluster", "")
+		defer done()
 		l, err := p.kubectl.ListAll(o.Flags, o.use, p.stderr)
 		return p.snapshot(l), err
 	}

@@ -36,9 +36,7 @@ func (p program) plan(o planOptions) (int, error) {
 		}
 	}
 	items, invalid := p.readFiles(false, files...)
-	_, done := p.busy("reading", 0)
 	dump := p.readDump(o.from)
-	done()
 	saved, invalid := dump.Items, append(invalid, dump.Invalid...)
 	cluster := p.saved(o.commonOptions, saved)
 	in.now = cluster.Now()

@@ -63,8 +63,9 @@ func (p program) play(o previewOptions, c *change) (report *forecast.Report, err
 	if o.asksServer() {
 		settings.Admit, settings.Keys = q.admit, q.keysOf
 	}
-	_, done := p.busy("simulating the change", 0)
+	meter, done := p.busy("simulating the change", "pods")
 	defer done()
+	settings.Progress = meter.set
 	err = q.inTwoPasses(func() (err error) {
 		report, err = forecast.Preview(c.cluster, c.Change, settings)
 		return err

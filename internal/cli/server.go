@@ -22,7 +22,7 @@ import (
 
 // askServer reads the cluster around a change, and asks the API server what it would store.
 func (p program) askServer(o previewOptions, c *change) error {
-	_, done := p.busy("reading the cluster", 0)
+	_, done := p.busy("reading the cluster", "")
 	defer done()
 	all := slices.Concat(c.Manifests, c.Previous)
 	needed := map[string]kinds.Use{} // what the objects of each namespace are read for

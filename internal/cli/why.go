@@ -98,7 +98,7 @@ func (p program) liveLogs(o whyOptions, seen func(log string)) func(*corev1.Pod,
 
 // whyAll lists what needs attention in a namespace, or in all namespaces.
 func (p program) whyAll(o whyOptions, cluster *snapshot.Cluster) (status int, err error) {
-	_, done := p.busy("explaining workloads", 0)
+	_, done := p.busy("explaining workloads", "")
 	namespace := o.Namespace
 	if len(o.from) == 0 && !o.AllNamespaces {
 		namespace = p.kubectl.Namespace(o.Flags)

@@ -82,6 +82,10 @@ type Options struct {
 	// upgrade. Force and DeleteEmptyDirData are the flags of kubectl drain, which otherwise leaves a
 	// node as it is if it has pods without a controller, or with an emptyDir.
 	OneByOne, Force, DeleteEmptyDirData bool
+
+	// Progress is told how many of the pods have been simulated. The count starts again for each
+	// hook, and if a simulation is repeated. It may be nil.
+	Progress func(done, total int)
 }
 
 // Rollout says what happens if the objects are created or updated: a forecast for each workload
@@ -106,7 +110,7 @@ func Rollout(cluster *snapshot.Cluster, change []plan.Object, options Options) (
 
 // shared returns the options that all simulations use.
 func (o Options) shared() world.Options {
-	return world.Options{Admit: o.Admit, Keys: o.Keys, Zone: o.Zone, Kinds: o.Kinds}
+	return world.Options{Admit: o.Admit, Keys: o.Keys, Zone: o.Zone, Kinds: o.Kinds, Progress: o.Progress}
 }
 
 // refusalsAmong returns the refused objects as an error, or nil.

@@ -57,6 +57,8 @@ func Drain(in *world.World, nodes []string, flags DrainFlags) (*Drained, error) 
 			return nil, err
 		}
 		d.flags = flags
+		d.progress.begin(len(moving))
+		d.progress.next(len(moving))
 		d.run()
 		victims := slices.DeleteFunc(d.preempted(), func(pod *corev1.Pod) bool { return d.bystanders[pod.UID] == nil || d.isMoving[pod.UID] })
 		if len(victims) == 0 || round == mostRounds {

@@ -53,7 +53,9 @@ func (b *batch) Delete(workload plan.Object) {
 // workload that is written, and the writes of pods in the order of time.
 func (b *batch) Play() (outcomes []*Outcome, writes []sim.Write, err error) {
 	p, changes := b.player, map[plan.Ref]plan.Object{}
+	p.progress.begin(podsOf(b.members))
 	for _, group := range p.groups(b.members) {
+		p.progress.next(podsOf(group))
 		s, err := p.play(group)
 		if err != nil {
 			return nil, nil, err
@@ -61,6 +63,7 @@ func (b *batch) Play() (outcomes []*Outcome, writes []sim.Write, err error) {
 		for i, m := range group {
 			m.Outcome = s.members[i].Outcome // the scene may have played copies
 		}
+		p.progress.reach(p.progress.part)
 		maps.Copy(changes, s.changes())
 		writes = append(writes, timeline.PodWrites(s.history.writes)...)
 		p.End = slices.MaxFunc([]time.Time{p.End, s.lastWrite()}, time.Time.Compare)

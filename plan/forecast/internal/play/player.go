@@ -21,6 +21,7 @@ type Player struct {
 	Nodes    []*corev1.Node   // stand-ins, if the nodes are not known
 	lastUID  types.UID        // see noteUIDs
 	planners []workloads.Kind // those of the caller, and then the others
+	progress progress
 }
 
 // New returns a player that has not changed the world yet.
@@ -31,6 +32,7 @@ func New(in *world.World) *Player {
 			p.planners = append(p.planners, kind)
 		}
 	}
+	p.progress.tell = in.Options.Progress
 	p.noteUIDs(in.Observed.List("", ""))
 	return p
 }

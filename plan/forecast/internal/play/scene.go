@@ -47,6 +47,7 @@ type scene struct {
 
 	seen    int // writes that the scene has reacted to
 	work    int // see [budget]
+	created int // pods
 	history history
 	// The final state, when first needed: of the scene alone, and of the whole world.
 	last, lastInWorld *snapshot.Cluster
@@ -373,6 +374,10 @@ func (s *scene) runUntil(limit time.Duration, done func() bool) {
 		for ; s.seen < len(s.cluster.Writes()); s.seen++ {
 			write := s.cluster.Writes()[s.seen]
 			s.work += writeCost
+			if _, isPod := write.After.(*corev1.Pod); isPod && write.Before == nil {
+				s.created++
+				s.progress.reach(s.created)
+			}
 			if claim, ok := write.After.(*corev1.PersistentVolumeClaim); ok && write.Before == nil && s.needsUnknownVolume(claim) {
 				_ = s.cluster.Load(bound(claim), volumeFor(bound(claim), false)) // the claim was valid
 			}

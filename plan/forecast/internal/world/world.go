@@ -36,6 +36,8 @@ type Options struct {
 	Keys  func(plan.Ref) (keys []string, err error)
 	Zone  *time.Location
 	Kinds []workloads.Kind // the planners that the caller has chosen
+
+	Progress func(done, total int)
 }
 
 // New returns a cluster before the change.
