@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"maps"
+	"reflect"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -39,7 +40,7 @@ func scale(d deployment, sets replicaSets, desired sizes) plan.Result {
 		if rs == sets.new {
 			syncMetadata(d, sets.old, after)
 		}
-		if !equality.Semantic.DeepEqual(rs, after) {
+		if !reflect.DeepEqual(rs, after) && !equality.Semantic.DeepEqual(rs, after) { // the first is faster
 			updates = append(updates, plan.Update{Before: rs.DeepCopy(), After: after, Events: events})
 		}
 	}

@@ -2,6 +2,8 @@ package templates
 
 import (
 	"maps"
+	"reflect"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +21,14 @@ func WithoutHash(template corev1.PodTemplateSpec) *corev1.PodTemplateSpec {
 // Equal reports whether an API server would store both templates as the same: a field that is left
 // out equals its default.
 func Equal(a, b *corev1.PodTemplateSpec) bool {
+	// The semantic comparison is slow, and most templates are identical or have another image.
+	if reflect.DeepEqual(a, b) {
+		return true
+	}
+	hasSameImage := func(a, b corev1.Container) bool { return a.Image == b.Image }
+	if !slices.EqualFunc(a.Spec.Containers, b.Spec.Containers, hasSameImage) {
+		return false
+	}
 	if equality.Semantic.DeepEqual(a, b) {
 		return true
 	}
