@@ -120,7 +120,7 @@ func allOf(checks []filter) filter {
 	}
 	return func(n *node) (refusals []Refusal) {
 		for _, check := range checks {
-			refusals = append(refusals, check(n)...)
+			refusals = join(refusals, check(n))
 		}
 		return refusals
 	}
@@ -134,12 +134,13 @@ func (f *Fit) require(terms []term) filter {
 		selections = append(selections, f.cluster.selected(t.PodAffinityTerm, f.pod))
 		wanted.key += " " + selections[len(selections)-1].key
 	}
+	wanted.required = selections[0].required
 	wanted.matches = func(other *corev1.Pod) bool {
 		return !slices.ContainsFunc(selections, func(s podSelection) bool { return !s.matches(other) })
 	}
 	var tallies []*tally
 	for _, t := range terms {
-		tallies = append(tallies, f.tally(wanted, t.TopologyKey, nil))
+		tallies = append(tallies, f.tally(wanted, t.TopologyKey, nodeFilter{}))
 	}
 	matchesItself := wanted.matches(f.pod)
 	return func(n *node) (refusals []Refusal) {
@@ -155,7 +156,7 @@ func (f *Fit) require(terms []term) filter {
 }
 
 func (f *Fit) avoid(term term) filter {
-	t := f.tally(f.cluster.selected(term.PodAffinityTerm, f.pod), term.TopologyKey, nil)
+	t := f.tally(f.cluster.selected(term.PodAffinityTerm, f.pod), term.TopologyKey, nodeFilter{})
 	return func(n *node) []Refusal {
 		domain, exists := t.domains[n]
 		if !exists || t.in[domain] == 0 {

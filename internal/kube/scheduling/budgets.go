@@ -52,7 +52,8 @@ func MaySelect(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 // PodsOf returns the pods that a budget selects.
 func (c *Cluster) PodsOf(budget *policyv1.PodDisruptionBudget) (selected []*corev1.Pod) {
 	selector := selectorOf(budget.Spec.Selector)
-	for _, pod := range all[*corev1.Pod](c, budget.Namespace) {
+	required := ptr.Deref(budget.Spec.Selector, metav1.LabelSelector{}).MatchLabels
+	for _, pod := range mayHaveLabels[*corev1.Pod](c, budget.Namespace, required) {
 		if selector.Matches(labels.Set(pod.Labels)) {
 			selected = append(selected, pod)
 		}

@@ -45,12 +45,14 @@ type listKey struct{ kind, namespace string }
 type list struct {
 	typed  any // a slice
 	byName map[string]plan.Object
+	// byLabel has a map from values to slices, for each key of a label that was asked for.
+	byLabel map[string]any
 }
 
 func listOf[T plan.Object](c *Cluster, namespace string) *list {
 	key := listKey{reflect.TypeFor[T]().Elem().Name(), namespace}
 	if c.lists[key] == nil {
-		c.lists[key] = &list{typed: objects.Decoded[T](c.lister.List(key.kind, namespace))}
+		c.lists[key] = &list{typed: objects.Decoded[T](c.lister.List(key.kind, namespace)), byLabel: map[string]any{}}
 	}
 	return c.lists[key]
 }
@@ -70,6 +72,27 @@ func Find[T plan.Object](c *Cluster, namespace, name string) T {
 	}
 	found, _ := l.byName[name].(T)
 	return found
+}
+
+// mayHaveLabels returns the objects of a Go type that have the rarest of some labels, in their
+// order.
+func mayHaveLabels[T plan.Object](c *Cluster, namespace string, required map[string]string) []T {
+	l := listOf[T](c, namespace)
+	fewest := l.typed.([]T)
+	for key, value := range required {
+		if l.byLabel[key] == nil {
+			byValue := map[string][]T{}
+			for _, obj := range l.typed.([]T) {
+				own := obj.GetLabels()[key]
+				byValue[own] = append(byValue[own], obj)
+			}
+			l.byLabel[key] = byValue
+		}
+		if labeled := l.byLabel[key].(map[string][]T)[value]; len(labeled) < len(fewest) {
+			fewest = labeled
+		}
+	}
+	return fewest
 }
 
 // namespaceLabels returns the labels of a namespace. Each namespace has its name as a label.

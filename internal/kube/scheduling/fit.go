@@ -72,7 +72,7 @@ func (f *Fit) On(nodeName string) []Refusal {
 	defer f.hide()()
 	refusals := slices.Clone(f.Everywhere)
 	if n := f.byName[nodeName]; n != nil {
-		refusals = append(refusals, f.check(n, true)...)
+		refusals = join(refusals, f.check(n, true))
 	}
 	return refusals
 }
@@ -120,7 +120,7 @@ func (f *Fit) apply(n *node, isThorough bool) (refusals []Refusal) {
 		if len(found) > 0 && !isThorough {
 			return found
 		}
-		refusals = append(refusals, withObjects(found)...)
+		refusals = join(refusals, withObjects(found))
 	}
 	return refusals
 }

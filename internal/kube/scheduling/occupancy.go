@@ -24,9 +24,13 @@ type occupancy struct {
 	residents map[types.NamespacedName]*resident
 	nominees  map[types.NamespacedName]*resident
 	assumed   []*corev1.Pod // as they are stored: see [Cluster.Forget]
-	tallies   map[string]*tally
 	terms     map[string]*sharedTerm
 	lowest    int32 // no resident has a lower priority
+
+	// These are filled when a selection of pods needs them.
+	byLabel    map[string]labelIndex
+	topologies map[string]*topology
+	tallies    map[string]*tally
 }
 
 // node is a node with its pods.
@@ -36,7 +40,9 @@ type node struct {
 	nominated []*resident // they wait here until their victims are gone
 	used      corev1.ResourceList
 	freeShare float64
-	users     map[corev1.ResourceName][]plan.Object // remembers usersOf until the pods change
+	// These remember free and usersOf until the node or its pods change.
+	left  []remainder
+	users map[corev1.ResourceName][]plan.Object
 }
 
 // resident is a pod on a node.
@@ -62,7 +68,8 @@ func (c *Cluster) occupied() *occupancy {
 	}
 	o := &occupancy{
 		byName: map[string]*node{}, residents: map[types.NamespacedName]*resident{}, nominees: map[types.NamespacedName]*resident{},
-		tallies: map[string]*tally{}, terms: map[string]*sharedTerm{}, lowest: math.MaxInt32,
+		terms: map[string]*sharedTerm{}, lowest: math.MaxInt32,
+		byLabel: map[string]labelIndex{}, topologies: map[string]*topology{}, tallies: map[string]*tally{},
 	}
 	c.occupancy = o
 	for _, object := range all[*corev1.Node](c, "") {
@@ -108,6 +115,7 @@ func (c *Cluster) followNode(before, after plan.Object) {
 		c.occupancy = nil // the domains change
 		return
 	}
+	clear(c.occupancy.topologies) // they may depend on taints
 	n := c.occupancy.byName[object.Name]
 	n.Node = object
 	n.measure()
@@ -200,6 +208,9 @@ func (o *occupancy) remove(residents ...*resident) {
 func (o *occupancy) count(r *resident, change int) {
 	r.node.users = nil
 	r.node.measure()
+	for key, index := range o.byLabel {
+		index.follow(key, r, change > 0)
+	}
 	for _, t := range o.tallies {
 		t.count(r, change)
 	}
@@ -213,7 +224,7 @@ func (o *occupancy) count(r *resident, change int) {
 // measure adds up which part of each resource is free. The number of pods is one of them, so that
 // pods without requests are spread, too.
 func (n *node) measure() {
-	n.freeShare = 0
+	n.freeShare, n.left = 0, n.left[:0]
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory, corev1.ResourcePods} {
 		allocatable, used, total := n.Status.Allocatable[name], n.used[name], n.Status.Capacity[name]
 		if total.IsZero() {

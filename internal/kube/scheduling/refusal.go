@@ -17,7 +17,7 @@ type Refusal struct {
 	// Message is what Kubernetes says: "Insufficient cpu".
 	Message string
 	// Objects are at fault, the most important first: the pods that are in the way, a claim, a
-	// budget.
+	// budget. Refusals may share the list, so do not change it.
 	Objects []plan.Object
 	// Missing is the object that is needed and does not exist.
 	Missing plan.Ref
@@ -44,6 +44,15 @@ func withObjects(refusals []Refusal) []Refusal {
 		}
 	}
 	return refusals
+}
+
+// join appends new refusals. A refusal is large, and most nodes have only one, so that is not
+// copied.
+func join(refusals, more []Refusal) []Refusal {
+	if len(refusals) == 0 && len(more) > 0 {
+		return more
+	}
+	return append(refusals, more...)
 }
 
 func asObjects[T plan.Object](typed ...T) (objects []plan.Object) {

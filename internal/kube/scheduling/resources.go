@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -27,20 +28,48 @@ func resources(f *Fit) filter {
 	requests := nodematch.Requests(&f.pod.Spec)
 	names := slices.Sorted(maps.Keys(requests))
 	classes := f.cluster.extendedResources(requests)
+	amounts := make([]resource.Quantity, len(names))
+	for i, name := range names {
+		amounts[i] = requests[name]
+	}
 	return func(n *node) (refusals []Refusal) {
-		for _, name := range names {
-			if allocatable := n.Status.Allocatable[name]; n.Status.Allocatable != nil && (classes[name] == nil || !allocatable.IsZero()) {
-				refusals = append(refusals, n.lacks(name, requests)...)
+		for i, name := range names {
+			if n.Status.Allocatable == nil || n.hasRoom(name, amounts[i]) {
+				continue
+			}
+			if allocatable := n.Status.Allocatable[name]; classes[name] == nil || !allocatable.IsZero() {
+				refusals = join(refusals, n.lacks(name, requests))
 			}
 		}
 		return refusals
 	}
 }
 
+func (n *node) hasRoom(name corev1.ResourceName, requested resource.Quantity) bool {
+	return requested.IsZero() || requested.Cmp(n.free(name)) <= 0
+}
+
+// free returns how much of a resource is left. Each pod asks each node, and few nodes change.
+func (n *node) free(name corev1.ResourceName) resource.Quantity {
+	for i := range n.left {
+		if n.left[i].name == name {
+			return n.left[i].Quantity
+		}
+	}
+	free := n.Status.Allocatable[name].DeepCopy()
+	free.Sub(n.used[name])
+	n.left = append(n.left, remainder{name, free})
+	return free
+}
+
+type remainder struct {
+	name corev1.ResourceName
+	resource.Quantity
+}
+
 func (n *node) lacks(name corev1.ResourceName, requests corev1.ResourceList) []Refusal {
 	requested, used, allocatable := requests[name], n.used[name], n.Status.Allocatable[name]
-	free := allocatable.DeepCopy()
-	if free.Sub(used); requested.IsZero() || requested.Cmp(free) <= 0 {
+	if n.hasRoom(name, requested) {
 		return nil
 	}
 	message := "Insufficient " + string(name)
@@ -56,7 +85,7 @@ func (n *node) lacks(name corev1.ResourceName, requests corev1.ResourceList) []R
 // usersOf returns the pods that request a resource, the largest first.
 func (n *node) usersOf(name corev1.ResourceName) (users []plan.Object) {
 	if known, isKnown := n.users[name]; isKnown {
-		return slices.Clone(known)
+		return known
 	}
 	sorted := slices.SortedFunc(slices.Values(n.pods), func(a, b *resident) int {
 		amount := b.requests[name]
@@ -70,8 +99,8 @@ func (n *node) usersOf(name corev1.ResourceName) (users []plan.Object) {
 	if n.users == nil {
 		n.users = map[corev1.ResourceName][]plan.Object{}
 	}
-	n.users[name] = users
-	return slices.Clone(users)
+	n.users[name] = slices.Clip(users)
+	return n.users[name]
 }
 
 func hostPorts(f *Fit) filter {

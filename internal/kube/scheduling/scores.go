@@ -125,7 +125,7 @@ func preferredPods(f *Fit, nodes []*node) []int {
 	terms := slices.DeleteFunc(f.termsAbout(), func(t *sharedTerm) bool { return t.repels })
 	for _, t := range termsOf(f.pod) {
 		if !t.isRequired {
-			counted := f.tally(f.cluster.selected(t.PodAffinityTerm, f.pod), t.TopologyKey, nil)
+			counted := f.tally(f.cluster.selected(t.PodAffinityTerm, f.pod), t.TopologyKey, nodeFilter{})
 			terms = append(terms, &sharedTerm{topologyKey: t.TopologyKey, weight: t.weight, in: counted.in})
 		}
 	}

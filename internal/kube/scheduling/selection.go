@@ -2,6 +2,8 @@ package scheduling
 
 import (
 	"fmt"
+	"iter"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -9,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 
+	"github.com/kubeplan/kubeplan/internal/ptr"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -16,6 +19,8 @@ import (
 type podSelection struct {
 	key     string // the same for selections that match the same pods
 	matches func(*corev1.Pod) bool
+	// required are labels that all these pods have, whatever else they need to match.
+	required map[string]string
 }
 
 // selectorOf returns a selector that matches nothing if it is missing or invalid.
@@ -53,6 +58,7 @@ func (c *Cluster) selected(term *corev1.PodAffinityTerm, pod *corev1.Pod) podSel
 		names = []string{pod.Namespace}
 	}
 	return podSelection{
+		required: ptr.Deref(term.LabelSelector, metav1.LabelSelector{}).MatchLabels,
 		// The selectors for nothing and for everything have the same text.
 		key: fmt.Sprint(selector, selector.Empty(), namespaces, namespaces.Empty(), names),
 		matches: func(other *corev1.Pod) bool {
@@ -65,36 +71,97 @@ func (c *Cluster) selected(term *corev1.PodAffinityTerm, pod *corev1.Pod) podSel
 	}
 }
 
-// tally counts the pods of a selection in each domain: the nodes with the same value of a label.
-// The pods of a workload share their tallies, so each pod of the cluster is looked at only once.
-type tally struct {
-	podSelection
+// topology divides nodes into domains: the nodes with the same value of a label.
+type topology struct {
 	domains map[*node]string // of the nodes that count
-	in      map[string]int   // pods by domain
-	with    map[int]int      // domains by their number of pods
+	size    int              // the number of domains
 }
 
-// tally returns the count of a selection, on the nodes that have a label and that includes accepts.
-// The key of the selection must say which nodes these are. nil accepts all.
-func (o *occupancy) tally(pods podSelection, topologyKey string, includes func(*node) bool) *tally {
-	key := topologyKey + " " + pods.key
+// nodeFilter chooses the nodes that count. The zero value accepts all.
+type nodeFilter struct {
+	key      string // the same for filters that accept the same nodes
+	includes func(*node) bool
+}
+
+// topologyOf returns the domains of a label. Most workloads ask for the same few topologies.
+func (o *occupancy) topologyOf(label string, filter nodeFilter) *topology {
+	key := label + " " + filter.key
+	if o.topologies[key] == nil {
+		domains, isSeen := map[*node]string{}, map[string]bool{}
+		for _, n := range o.nodes {
+			if domain, exists := n.Labels[label]; exists && (filter.includes == nil || filter.includes(n)) {
+				domains[n], isSeen[domain] = domain, true
+			}
+		}
+		o.topologies[key] = &topology{domains, len(isSeen)}
+	}
+	return o.topologies[key]
+}
+
+// tally counts the pods of a selection in each domain. The pods of a workload share their tallies.
+type tally struct {
+	podSelection
+	*topology
+	in   map[string]int // pods by domain
+	with map[int]int    // domains by their number of pods
+}
+
+// tally returns the count of a selection, on the nodes that have a label and pass a filter.
+func (o *occupancy) tally(pods podSelection, topologyKey string, filter nodeFilter) *tally {
+	key := topologyKey + " " + pods.key + " " + filter.key
 	if o.tallies[key] != nil {
 		return o.tallies[key]
 	}
-	t := &tally{podSelection: pods, domains: map[*node]string{}, in: map[string]int{}}
-	for _, n := range o.nodes {
-		if domain, exists := n.Labels[topologyKey]; exists && (includes == nil || includes(n)) {
-			t.domains[n], t.in[domain] = domain, 0
-		}
-	}
-	t.with = map[int]int{0: len(t.in)}
-	for n := range t.domains {
-		for _, r := range n.pods {
-			t.count(r, 1)
-		}
+	t := &tally{podSelection: pods, topology: o.topologyOf(topologyKey, filter), in: map[string]int{}}
+	t.with = map[int]int{0: t.size}
+	for r := range o.mayMatch(pods) {
+		t.count(r, 1)
 	}
 	o.tallies[key] = t
 	return t
+}
+
+// mayMatch returns the pods on the nodes that have the rarest of the labels of a selection.
+func (o *occupancy) mayMatch(pods podSelection) iter.Seq[*resident] {
+	if len(pods.required) == 0 {
+		return o.allPods
+	}
+	var labeled []map[*resident]bool
+	for key, value := range pods.required {
+		if o.byLabel[key] == nil {
+			o.byLabel[key] = labelIndex{}
+			for r := range o.allPods {
+				o.byLabel[key].follow(key, r, true)
+			}
+		}
+		labeled = append(labeled, o.byLabel[key][value])
+	}
+	return maps.Keys(slices.MinFunc(labeled, func(a, b map[*resident]bool) int { return len(a) - len(b) }))
+}
+
+func (o *occupancy) allPods(yield func(*resident) bool) {
+	for _, n := range o.nodes {
+		for _, r := range n.pods {
+			if !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// labelIndex has the pods on the nodes by the value of one label.
+type labelIndex map[string]map[*resident]bool
+
+func (index labelIndex) follow(key string, r *resident, isPresent bool) {
+	switch value, exists := r.Labels[key]; {
+	case !exists:
+	case !isPresent:
+		delete(index[value], r)
+	case index[value] == nil:
+		index[value] = map[*resident]bool{r: true}
+	default:
+		index[value][r] = true
+	}
 }
 
 func (t *tally) count(r *resident, change int) {
@@ -109,7 +176,7 @@ func (t *tally) count(r *resident, change int) {
 }
 
 // isEmpty reports whether no pod is counted.
-func (t *tally) isEmpty() bool { return t.with[0] == len(t.in) }
+func (t *tally) isEmpty() bool { return t.with[0] == t.size }
 
 // least returns the number of pods in the domain that has the fewest.
 func (t *tally) least() int {
@@ -124,10 +191,13 @@ func (t *tally) least() int {
 
 // blame finds the pods that are counted in a domain.
 func (t *tally) blame(o *occupancy, domain string) func() []plan.Object {
-	return func() []plan.Object {
-		return podsWhere(o.nodes, func(r *resident) bool {
-			own, counts := t.domains[r.node]
-			return counts && own == domain && t.matches(r.Pod)
-		})
+	return func() (found []plan.Object) {
+		for r := range o.mayMatch(t.podSelection) {
+			if own, counts := t.domains[r.node]; counts && own == domain && t.matches(r.Pod) {
+				found = append(found, r.Pod)
+			}
+		}
+		slices.SortFunc(found, byName)
+		return found
 	}
 }

@@ -46,10 +46,13 @@ func (f *Fit) spreads(action corev1.UnsatisfiableConstraintAction) (spreads []sp
 
 		term := &corev1.PodAffinityTerm{LabelSelector: s.LabelSelector, MatchLabelKeys: s.MatchLabelKeys}
 		selected, isEmpty := f.cluster.selected(term, f.pod), termSelector(term, f.pod).Empty()
-		counted := podSelection{key: "spread " + selected.key + string(nodes), matches: func(other *corev1.Pod) bool {
-			return other.DeletionTimestamp == nil && !isEmpty && selected.matches(other) // an empty selector counts no pod here
-		}}
-		if spreads[i].tally = f.tally(counted, s.TopologyKey, includes); selected.matches(f.pod) {
+		counted := podSelection{key: "spread " + selected.key, required: selected.required}
+		counted.matches = func(other *corev1.Pod) bool {
+			// An empty selector counts no pod here.
+			return other.DeletionTimestamp == nil && !isEmpty && selected.matches(other)
+		}
+		spreads[i].tally = f.tally(counted, s.TopologyKey, nodeFilter{string(nodes), includes})
+		if selected.matches(f.pod) {
 			spreads[i].self = 1
 		}
 	}
@@ -73,7 +76,7 @@ func topologySpread(f *Fit) filter {
 				return []Refusal{{Rule: TopologyLabelMissing, Message: message + " (missing required label)", Key: s.TopologyKey}}
 			}
 			limit := int(s.MaxSkew)
-			if len(s.in) >= int(ptr.Deref(s.MinDomains, 1)) { // otherwise the missing domains count as empty
+			if s.size >= int(ptr.Deref(s.MinDomains, 1)) { // otherwise the missing domains count as empty
 				limit += s.least()
 			}
 			if s.in[domain]+s.self <= limit {
