@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -14,10 +15,16 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// agenda has the objects that a component has to look at, by kind. Each has the time until which
-// it can wait, or zero. An object leaves the agenda when the component finds it settled, and comes
-// back when it is written. Of a kind without an entry, all objects are on the agenda.
-type agenda map[string]map[types.NamespacedName]time.Time
+// agenda has the objects that a component has to look at, by kind. An object leaves the agenda when
+// the component finds it settled, and comes back when it is written. Of a kind without an entry,
+// all objects are on the agenda.
+type agenda map[string]map[types.NamespacedName]item
+
+// item is the stored version of an object, and the time until which it can wait, or zero.
+type item struct {
+	object plan.Object
+	until  time.Time
+}
 
 func nameOf(obj plan.Object) types.NamespacedName {
 	return types.NamespacedName{Namespace: obj.GetNamespace(), Name: obj.GetName()}
@@ -29,7 +36,16 @@ func byName(a, b types.NamespacedName) int {
 
 func (a agenda) add(kind string, obj plan.Object) {
 	if open := a[kind]; open != nil {
-		open[nameOf(obj)] = time.Time{}
+		open[nameOf(obj)] = item{object: obj}
+	}
+}
+
+// follow puts the object of a write on the agenda, unless it is gone.
+func (a agenda) follow(kind string, w Write) {
+	if w.After == nil {
+		delete(a[kind], nameOf(w.Before))
+	} else {
+		a.add(kind, w.After)
 	}
 }
 
@@ -44,23 +60,29 @@ type follower struct {
 
 func (f follower) Rules() *scheduling.Cluster { return f.cluster.rules }
 
+func (f follower) HasAddress(address string) bool { return f.cluster.addresses[address] > 0 }
+
 // Visit lets a component look at the objects on its agenda, and returns the earliest time to wake.
 func (f follower) Visit(kind string, look func(plan.Object) (isSettled bool, wake time.Time)) (wake time.Time) {
 	var due []plan.Object
 	open := f.agenda[kind]
 	if open == nil {
-		due, open = f.List(kind, ""), map[types.NamespacedName]time.Time{}
-		f.agenda[kind] = open
+		due = f.List(kind, "")
 	}
-	for name, until := range open {
-		if until.After(f.cluster.now) {
-			wake = plan.Earliest(wake, until)
+	for name, item := range open {
+		if item.until.After(f.cluster.now) {
+			wake = plan.Earliest(wake, item.until)
 			continue
 		}
 		delete(open, name)
-		if obj, err := f.Get(plan.Ref{Kind: kind, Namespace: name.Namespace, Name: name.Name}); err == nil {
-			due = append(due, obj)
-		}
+		due = append(due, item.object)
+	}
+	// A map never shrinks, and each later visit would go through all its empty places.
+	const many = 64
+	if open == nil || len(due) > many {
+		f.agenda[kind] = map[types.NamespacedName]item{}
+		maps.Copy(f.agenda[kind], open)
+		open = f.agenda[kind]
 	}
 	inOrder := func(a, b plan.Object) int { return byName(nameOf(a), nameOf(b)) }
 	if !slices.IsSortedFunc(due, inOrder) { // a list of the API server is sorted, and must not be written to
@@ -70,9 +92,9 @@ func (f follower) Visit(kind string, look func(plan.Object) (isSettled bool, wak
 		isSettled, next := look(obj)
 		wake = plan.Earliest(wake, next)
 		if !isSettled {
-			open[nameOf(obj)] = time.Time{}
+			open[nameOf(obj)] = item{object: obj}
 		} else if !next.IsZero() {
-			open[nameOf(obj)] = next
+			open[nameOf(obj)] = item{obj, next}
 		}
 	}
 	return wake

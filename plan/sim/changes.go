@@ -19,6 +19,8 @@ type changes struct {
 	// direct has the UIDs of the changed workloads and of the controllers of other changed objects.
 	// It has "" if an object without a controller has changed.
 	direct map[types.UID]bool
+	// followed are the controllers whose workloads are known already.
+	followed map[plan.Ref]bool
 }
 
 // concern reports whether a workload has to be planned again.
@@ -31,7 +33,7 @@ func (c *changes) concern(name types.NamespacedName, w *workload) bool {
 	case w.hasWaits && c.namespaces[name.Namespace]: // it may wait for an object of another workload
 		return true
 	}
-	return c.workloads[name] || c.everyone[name.Namespace] || c.everyone[""]
+	return c.workloads[name] || c.everyone[name.Namespace] || c.everyone[""] && w.readsCluster
 }
 
 // differences returns one write for each object of a kind that differs between two moments.
@@ -55,7 +57,10 @@ func (h *host) sort(writes []Write) *changes {
 	if len(writes) == 0 {
 		return &changes{}
 	}
-	c := &changes{map[types.NamespacedName]bool{}, map[string]bool{}, map[string]bool{}, map[types.UID]bool{}}
+	c := &changes{
+		workloads: map[types.NamespacedName]bool{}, everyone: map[string]bool{}, namespaces: map[string]bool{},
+		direct: map[types.UID]bool{}, followed: map[plan.Ref]bool{},
+	}
 	for _, w := range writes {
 		for _, obj := range []plan.Object{w.Before, w.After} {
 			if obj != nil {
@@ -85,6 +90,11 @@ func (h *host) add(c *changes, obj plan.Object) {
 		// that they read their namespace.
 		c.everyone[namespace] = true
 	default:
+		ref := plan.Ref{Kind: controller.Kind, Namespace: namespace, Name: controller.Name, UID: controller.UID}
+		if c.followed[ref] {
+			return
+		}
+		c.followed[ref] = true
 		chain, _ := owners.Up(obj, h.stored)
 		for _, link := range append(chain, obj) {
 			if above := metav1.GetControllerOfNoCopy(link); above != nil && above.Kind == h.kind.Name {

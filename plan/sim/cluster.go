@@ -58,8 +58,9 @@ type Cluster struct {
 	turns  int
 	hosts  []*host
 
-	rules  *scheduling.Cluster // they follow each write
-	owners map[types.UID]bool  // that any object has ever named
+	rules     *scheduling.Cluster // they follow each write
+	owners    map[types.UID]bool  // that any object has ever named
+	addresses map[string]int      // how many pods have each
 
 	kubelets components.Kubelets
 	events   map[eventKey]string // their names
@@ -89,13 +90,14 @@ type actor struct {
 func New(o Options) *Cluster {
 	silent := map[string]time.Time{}
 	c := &Cluster{
-		now:    o.Start,
-		known:  o.Known,
-		rng:    rand.New(rand.NewPCG(o.Seed, 0)),
-		events: map[eventKey]string{},
-		usages: usages{},
-		owners: map[types.UID]bool{},
-		files:  map[string]string{},
+		now:       o.Start,
+		known:     o.Known,
+		rng:       rand.New(rand.NewPCG(o.Seed, 0)),
+		events:    map[eventKey]string{},
+		usages:    usages{},
+		owners:    map[types.UID]bool{},
+		addresses: map[string]int{},
+		files:     map[string]string{},
 		kubelets: components.Kubelets{
 			Images: map[string]components.Behavior{"": {Pull: time.Second, Stop: time.Second}},
 			Silent: silent,

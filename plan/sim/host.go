@@ -22,7 +22,7 @@ type host struct {
 	*Cluster
 	name      string
 	kind      workloads.Kind
-	caches    []*cache
+	caches    []*cache          // that of its own kind first
 	started   map[string]string // how far the API server had come when the host started, by kind
 	workloads map[types.NamespacedName]*workload
 	active    map[types.NamespacedName]*workload // those that are not idle
@@ -48,6 +48,8 @@ type workload struct {
 	uid types.UID
 	// What its last plan did: it has written or recorded something, or it waits for something.
 	hasActed, hasWaits bool
+	// readsCluster says that a plan has listed a kind without namespaces, such as the nodes.
+	readsCluster bool
 }
 
 // isIdle reports whether only a change of its own objects gives the workload something to do.
@@ -153,7 +155,8 @@ func (h *host) observe() (changed *changes, more time.Time) {
 				next = m
 			}
 		}
-		if !h.isNew { // a new host plans all workloads
+		// A new host plans all workloads. To a host without workloads, only a new one matters.
+		if !h.isNew && (len(h.workloads)+len(all) > 0 || cache.kind == h.kind.Name) {
 			all = append(all, h.differences(cache.kind, cache.shown, next)...)
 		}
 		cache.shown = next
@@ -164,7 +167,10 @@ func (h *host) observe() (changed *changes, more time.Time) {
 // reconcile makes a plan and carries it out.
 func (h *host) reconcile(obj plan.Object, w *workload) {
 	planner := func(undone []plan.Undone, memory any) (plan.Result, any, error) {
-		list := func(kind string) []plan.Object { return h.list(kind, obj.GetNamespace()) }
+		list := func(kind string) []plan.Object {
+			w.readsCluster = w.readsCluster || !apiserver.HasNamespaces(kind)
+			return h.list(kind, obj.GetNamespace())
+		}
 		result, err := h.kind.Plan(obj, workloads.Observed{Now: h.now, List: list, Undone: undone, Memory: memory})
 		return result.Result, result.Memory, err
 	}

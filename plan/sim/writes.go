@@ -187,10 +187,16 @@ func (c *Cluster) write(by, verb string, ref plan.Ref, request func() (plan.Obje
 	for _, owner := range w.Object().GetOwnerReferences() {
 		c.owners[owner.UID] = true
 	}
+	if pod, isPod := before.(*corev1.Pod); isPod {
+		c.addresses[pod.Status.PodIP]--
+	}
+	if pod, isPod := after.(*corev1.Pod); isPod {
+		c.addresses[pod.Status.PodIP]++
+	}
 	c.log = append(c.log, w)
 	c.remember()
 	for _, a := range c.actors {
-		a.agenda.add(ref.Kind, w.Object())
+		a.agenda.follow(ref.Kind, w)
 		if a.unsettle != nil {
 			a.unsettle(a.agenda, w)
 		}

@@ -95,7 +95,34 @@ func convert(obj, like plan.Object) (plan.Object, error) {
 // equal reports whether two values of one type are stored in the same way.
 func equal(a, b any) bool { return bytes.Equal(encode(a), encode(b)) }
 
+// hasSameStatus compares what an update of the status can change.
+func hasSameStatus(a, b plan.Object) bool {
+	return equal(part(a, "Status", "status"), part(b, "Status", "status")) &&
+		maps.Equal(a.GetAnnotations(), b.GetAnnotations())
+}
+
 func clone[T plan.Object](obj T) T { return obj.DeepCopyObject().(T) }
+
+// nextVersion returns a copy in which fields can be replaced. It shares their content with the
+// stored object, so the many versions of a pod have one spec.
+func nextVersion(obj plan.Object) plan.Object {
+	if _, isCustom := obj.(*unstructured.Unstructured); isCustom {
+		return clone(obj)
+	}
+	next := reflect.New(reflect.TypeOf(obj).Elem())
+	next.Elem().Set(reflect.ValueOf(obj).Elem())
+	return next.Interface().(plan.Object)
+}
+
+// withoutSpec leaves out the largest part of an object, which an update of the status ignores.
+func withoutSpec(obj plan.Object) plan.Object {
+	if _, isCustom := obj.(*unstructured.Unstructured); isCustom || spec(obj) == nil {
+		return obj
+	}
+	obj = nextVersion(obj)
+	reflect.ValueOf(spec(obj)).Elem().SetZero()
+	return obj
+}
 
 // spec returns a pointer to the spec of an object, or nil if the kind has none.
 func spec(obj plan.Object) any { return part(obj, "Spec", "spec") }

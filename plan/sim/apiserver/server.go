@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/kubeplan/kubeplan/internal/kube/apicheck"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -164,11 +165,12 @@ func (s *Server) removeFinalizers(update plan.Update) (plan.Object, error) {
 // UpdateStatus replaces the status. The annotations are replaced, too, unless the object is a
 // custom resource.
 func (s *Server) UpdateStatus(sent plan.Object) (plan.Object, error) {
-	received, current, err := s.receiveUpdate(sent)
+	received, current, err := s.receiveUpdate(withoutSpec(sent))
 	if err != nil {
 		return nil, err
 	}
-	obj := clone(current)
+	objects.Share(received, current)
+	obj := nextVersion(current)
 	setStatus(obj, received)
 	if _, isCustom := obj.(*unstructured.Unstructured); !isCustom {
 		obj.SetAnnotations(received.GetAnnotations())
@@ -176,7 +178,11 @@ func (s *Server) UpdateStatus(sent plan.Object) (plan.Object, error) {
 	if errs := validateStatus(obj, current); len(errs) > 0 {
 		return nil, invalid(obj, errs)
 	}
-	return s.store(current, obj), nil
+	if hasSameStatus(obj, current) {
+		return current, nil
+	}
+	s.put(obj, !isFinished(obj))
+	return obj, nil
 }
 
 // Bind binds a pod to a node, or a claim to a volume.
@@ -185,7 +191,7 @@ func (s *Server) Bind(object, to plan.Ref) (plan.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch obj := clone(current).(type) {
+	switch obj := nextVersion(current).(type) {
 	case *corev1.Pod:
 		switch {
 		case obj.DeletionTimestamp != nil:
@@ -193,7 +199,7 @@ func (s *Server) Bind(object, to plan.Ref) (plan.Object, error) {
 		case obj.Spec.NodeName != "":
 			return nil, conflict(current, "pod %s is already assigned to node %q", obj.Name, obj.Spec.NodeName)
 		}
-		obj.Spec.NodeName = to.Name
+		obj.Spec.NodeName, obj.Labels = to.Name, maps.Clone(obj.Labels)
 		s.labelWithZone(obj)
 		return s.store(current, obj), nil
 	case *corev1.PersistentVolumeClaim:
@@ -224,7 +230,7 @@ func (s *Server) Delete(now time.Time, ref plan.Ref, options metav1.DeleteOption
 	if err != nil {
 		return nil, err
 	}
-	obj := clone(current)
+	obj := nextVersion(current)
 	obj.SetFinalizers(propagationFinalizers(current, options.PropagationPolicy))
 	grace := gracePeriod(current, options.GracePeriodSeconds)
 	if before := current.GetDeletionGracePeriodSeconds(); before != nil {
@@ -314,10 +320,10 @@ func (s *Server) put(obj plan.Object, exists bool) {
 	s.writes++
 	obj.SetResourceVersion(s.Version())
 	kind := plan.KindOf(obj).Kind
-	objects := maps.Clone(s.objects)
-	if objects == nil {
-		objects = map[string]collection{}
+	byKind := maps.Clone(s.objects)
+	if byKind == nil {
+		byKind = map[string]collection{}
 	}
-	objects[kind] = objects[kind].with(obj, exists)
-	s.objects = objects
+	byKind[kind] = byKind[kind].with(obj, exists)
+	s.objects = byKind
 }

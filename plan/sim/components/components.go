@@ -52,6 +52,8 @@ type follower interface {
 	// reads for it changes, or until its time has come.
 	Visit(kind string, look func(plan.Object) (isSettled bool, wake time.Time)) time.Time
 	Get(plan.Ref) (plan.Object, error)
+	// HasAddress reports whether a pod has this IP address.
+	HasAddress(address string) bool
 }
 
 // visit calls look for the objects of a kind in their order, and returns the earliest time to wake.

@@ -41,7 +41,7 @@ func (k *Kubelets) container(pod *corev1.Pod, status *corev1.ContainerStatus, is
 	if k.BehaviorOf != nil {
 		behavior = k.BehaviorOf(pod, spec)
 	}
-	if waiting := hopeless(pod, spec); waiting != nil {
+	if waiting := k.hopeless(pod, spec); waiting != nil {
 		behavior.Waiting = waiting
 	}
 	behavior.NeverReady = behavior.NeverReady || isProbedInVain(spec)

@@ -23,7 +23,7 @@ var imageName = regexp.MustCompile(`^(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-
 
 // hopeless returns the state of a container that no kubelet can start, whatever is in its image.
 // The API server accepts such a container. The state is nil if the container may start.
-func hopeless(pod *corev1.Pod, c corev1.Container) *corev1.ContainerStateWaiting {
+func (k *Kubelets) hopeless(pod *corev1.Pod, c corev1.Container) *corev1.ContainerStateWaiting {
 	var user *int64
 	isNonRoot := false
 	if of := pod.Spec.SecurityContext; of != nil {
@@ -39,7 +39,7 @@ func hopeless(pod *corev1.Pod, c corev1.Container) *corev1.ContainerStateWaiting
 		message := fmt.Sprintf("container's runAsUser breaks non-root policy (pod: %q, container: %s)", pod.Name, c.Name)
 		return waiting("CreateContainerConfigError", message).Waiting
 	}
-	if c.Image != "" && !imageName.MatchString(c.Image) {
+	if c.Image != "" && !k.isImageName(c.Image) {
 		message := fmt.Sprintf("Failed to apply default image tag %q: couldn't parse image name %q: invalid reference format", c.Image, c.Image)
 		return waiting("InvalidImageName", message).Waiting
 	}
@@ -50,6 +50,19 @@ func hopeless(pod *corev1.Pod, c corev1.Container) *corev1.ContainerStateWaiting
 		return waiting("RunContainerError", "container init was OOM-killed (memory limit too low?)").Waiting
 	}
 	return nil
+}
+
+// isImageName remembers its answers, since each step of each container asks.
+func (k *Kubelets) isImageName(image string) bool {
+	isValid, isKnown := k.imageNames[image]
+	if !isKnown {
+		if k.imageNames == nil {
+			k.imageNames = map[string]bool{}
+		}
+		isValid = imageName.MatchString(image)
+		k.imageNames[image] = isValid
+	}
+	return isValid
 }
 
 // variable is a reference to a variable, and fromService a variable that Kubernetes sets.

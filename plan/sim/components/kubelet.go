@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -72,8 +71,9 @@ type Kubelets struct {
 	// Network is the prefix of pod IP addresses. "" means "10.244".
 	Network string
 
-	addresses int               // given to pods so far
-	calm      map[string]*int32 // see container
+	addresses  int               // given to pods so far
+	calm       map[string]*int32 // see container
+	imageNames map[string]bool   // see isImageName
 }
 
 // Plan updates the status of each pod to the current time, and removes terminating pods whose
@@ -81,21 +81,13 @@ type Kubelets struct {
 func (k *Kubelets) Plan(now time.Time, view View) plan.Result {
 	var result plan.Result
 	cluster := rulesOf(view)
-	addresses := sync.OnceValue(func() map[string]bool {
-		taken := map[string]bool{}
-		for _, obj := range view.List("Pod", "") {
-			if pod, ok := obj.(*corev1.Pod); ok && strings.HasPrefix(pod.Status.PodIP, k.network()) {
-				taken[pod.Status.PodIP] = true
-			}
-		}
-		return taken
-	})
+	isTaken := addressesOf(view)
 	result.Wake = visit(view, "Pod", func(pod *corev1.Pod) (isSettled bool, wake time.Time) {
 		node := scheduling.Find[*corev1.Node](cluster, "", pod.Spec.NodeName)
 		if _, silent := k.Silent[pod.Spec.NodeName]; silent || node == nil {
 			return pod.Spec.NodeName == "", never
 		}
-		actions, wake := k.planPod(pod, node, cluster, addresses, now)
+		actions, wake := k.planPod(pod, node, cluster, isTaken, now)
 		result.Actions = append(result.Actions, actions...)
 		return len(actions) == 0 && (pods.IsFinished(pod) || hasStarted(pod)), wake
 	})
@@ -104,7 +96,7 @@ func (k *Kubelets) Plan(now time.Time, view View) plan.Result {
 
 // planPod returns the next write for a pod on a node that answers, and when the pod changes next.
 func (k *Kubelets) planPod(
-	pod *corev1.Pod, node *corev1.Node, cluster *scheduling.Cluster, addresses func() map[string]bool, now time.Time,
+	pod *corev1.Pod, node *corev1.Node, cluster *scheduling.Cluster, isTaken func(address string) bool, now time.Time,
 ) ([]plan.Action, time.Time) {
 	if pods.IsFinished(pod) {
 		if grace := pod.DeletionGracePeriodSeconds; grace != nil && *grace > 0 {
@@ -127,7 +119,7 @@ func (k *Kubelets) planPod(
 			return cannotStart(pod, conflicts[0].Message, now), never
 		}
 	}
-	status, next := k.status(pod, node, addresses, now)
+	status, next := k.status(pod, node, isTaken, now)
 	if reflect.DeepEqual(status, pod.Status) {
 		return nil, next
 	}
@@ -146,12 +138,11 @@ func hasStarted(pod *corev1.Pod) bool {
 
 func (k *Kubelets) network() string { return cmp.Or(k.Network, "10.244") }
 
-// status returns the status of a pod at a time, and when it changes next. The addresses are those
-// that pods have already.
-func (k *Kubelets) status(pod *corev1.Pod, node *corev1.Node, addresses func() map[string]bool, now time.Time) (corev1.PodStatus, time.Time) {
+// status returns the status of a pod at a time, and when it changes next.
+func (k *Kubelets) status(pod *corev1.Pod, node *corev1.Node, isTaken func(address string) bool, now time.Time) (corev1.PodStatus, time.Time) {
 	status := *pod.Status.DeepCopy()
 	if len(status.ContainerStatuses) == 0 {
-		status.PodIP = k.freeAddress(addresses())
+		status.PodIP = k.freeAddress(isTaken)
 		addContainers(pod, &status, now)
 	}
 	completeStatus(&status, now)
@@ -202,12 +193,27 @@ func (k *Kubelets) status(pod *corev1.Pod, node *corev1.Node, addresses func() m
 	return status, wake
 }
 
+// addressesOf returns a function that reports whether a pod has an IP address.
+func addressesOf(view View) (isTaken func(address string) bool) {
+	if f, ok := view.(follower); ok {
+		return f.HasAddress
+	}
+	taken := sync.OnceValue(func() map[string]bool {
+		taken := map[string]bool{}
+		for _, pod := range list[*corev1.Pod](view, "Pod", "") {
+			taken[pod.Status.PodIP] = true
+		}
+		return taken
+	})
+	return func(address string) bool { return taken()[address] }
+}
+
 // freeAddress returns an address that no pod has. Other Kubelets may have given some.
-func (k *Kubelets) freeAddress(taken map[string]bool) string {
+func (k *Kubelets) freeAddress(isTaken func(address string) bool) string {
 	for {
 		k.addresses++
 		address := fmt.Sprintf("%s.%d.%d", k.network(), k.addresses/250, k.addresses%250+1)
-		if !taken[address] {
+		if !isTaken(address) {
 			return address
 		}
 	}
