@@ -5,6 +5,7 @@ package health
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"regexp"
 	"strings"
 
@@ -25,7 +26,7 @@ type Condition struct {
 // Conditions returns the conditions in the status of an object, also those of its parts, such as
 // the listeners of a Gateway. Some operators write booleans for the status of a condition.
 func Conditions(obj plan.Object) []Condition {
-	status, _ := subject.FieldsOf(obj)["status"].(map[string]any)
+	status := statusOf(obj)
 	found := conditionsIn(status)
 	// The API version autoscaling/v1 has no field for conditions.
 	var annotated []any
@@ -40,6 +41,15 @@ func Conditions(obj plan.Object) []Condition {
 		}
 	}
 	return found
+}
+
+// statusOf returns the status as JSON has it. It does not convert the rest of a typed object.
+func statusOf(obj plan.Object) map[string]any {
+	if field := reflect.ValueOf(obj).Elem().FieldByName("Status"); field.Kind() == reflect.Struct {
+		return subject.FieldsOf(field.Addr().Interface())
+	}
+	status, _ := subject.FieldsOf(obj)["status"].(map[string]any)
+	return status
 }
 
 func conditionsIn(status map[string]any) (found []Condition) {
@@ -75,7 +85,7 @@ var (
 // Phases returns the fields of the status that sum up the state, such as "phase", with their
 // values.
 func Phases(obj plan.Object) map[string]string {
-	status, _ := subject.FieldsOf(obj)["status"].(map[string]any)
+	status := statusOf(obj)
 	phases := map[string]string{}
 	for field, value := range status {
 		if value, _ := value.(string); value != "" && phaseField.MatchString(field) {

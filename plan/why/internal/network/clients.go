@@ -94,14 +94,14 @@ func loopback(c corev1.Container, port string) string {
 		words = append(words, variable.Name+"="+variable.Value)
 	}
 	for _, word := range words {
-		if match := bindsLoopback.FindStringSubmatch(word); match != nil && match[1] == port {
+		if strings.HasSuffix(word, ":"+port) && bindsLoopback.MatchString(word) {
 			return word
 		}
 	}
 	return ""
 }
 
-var bindsLoopback = regexp.MustCompile(`(?i)^[\w.-]*(?:bind|listen|metrics-addr)[\w.-]*=(?:\w+://)?(?:127\.0\.0\.1|localhost):(\d+)$`)
+var bindsLoopback = regexp.MustCompile(`(?i)^[\w.-]*(?:bind|listen|metrics-addr)[\w.-]*=(?:\w+://)?(?:127\.0\.0\.1|localhost):\d+$`)
 
 // WhyNoAddress says that a Service of the type LoadBalancer has no external address.
 func WhyNoAddress(cluster *subject.Cluster, service *corev1.Service) *finding.Finding {

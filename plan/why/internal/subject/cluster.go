@@ -89,7 +89,6 @@ type Cluster struct {
 	// themselves as the controller.
 	Owned     func() map[types.UID][]plan.Object
 	PodsAt    func() map[string][]*corev1.Pod // by node
-	byName    map[plan.Ref]map[string][]plan.Object
 	podsBelow map[plan.Object][]*corev1.Pod
 	starts    map[plan.Object]time.Duration
 	// following are the pods whose causes are being looked for. Services may depend on each other.
@@ -100,7 +99,6 @@ func NewCluster(cluster *snapshot.Cluster, settings Settings) *Cluster {
 	c := &Cluster{
 		Cluster:   cluster,
 		Settings:  settings,
-		byName:    map[plan.Ref]map[string][]plan.Object{},
 		podsBelow: map[plan.Object][]*corev1.Pod{},
 	}
 	c.starts = map[plan.Object]time.Duration{}
@@ -138,20 +136,19 @@ func (cluster *Cluster) Lists(kind, namespace string) bool {
 
 // Get returns an object, or nil. If the ref has an apiVersion, the API group must match.
 func (cluster *Cluster) Get(ref plan.Ref) plan.Object {
-	if ref.Name == "" { // an empty ref would index the whole cluster
+	if ref.Name == "" { // an empty ref would search the whole cluster
 		return nil
 	}
-	of := plan.Ref{Kind: ref.Kind, Namespace: ref.Namespace}
-	if cluster.byName[of] == nil {
-		cluster.byName[of] = map[string][]plan.Object{}
-		for _, obj := range cluster.List(ref.Kind, ref.Namespace) {
-			cluster.byName[of][obj.GetName()] = append(cluster.byName[of][obj.GetName()], obj)
-		}
+	isIt := func(obj plan.Object) bool {
+		return obj.GetName() == ref.Name &&
+			(ref.APIVersion == "" || kinds.Group(plan.KindOf(obj).APIVersion) == kinds.Group(ref.APIVersion))
 	}
-	for _, obj := range cluster.byName[of][ref.Name] {
-		if ref.APIVersion == "" || kinds.Group(plan.KindOf(obj).APIVersion) == kinds.Group(ref.APIVersion) {
-			return obj
-		}
+	if first := cluster.Find(ref); first == nil || isIt(first) {
+		return first
+	}
+	all := cluster.List(ref.Kind, ref.Namespace) // another group has a kind of the same name
+	if at := slices.IndexFunc(all, isIt); at >= 0 {
+		return all[at]
 	}
 	return nil
 }
