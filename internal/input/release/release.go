@@ -172,6 +172,10 @@ func Key(ref plan.Ref) plan.Ref {
 // Find returns an object of a cluster in any version of its API group, or nil.
 func Find(cluster *snapshot.Cluster, ref plan.Ref) plan.Object {
 	group := Key(ref).APIVersion
+	if first := cluster.Find(ref); first == nil || Key(plan.RefTo(first)).APIVersion == group {
+		return first
+	}
+	// Another group has a kind and an object of the same name.
 	for _, obj := range cluster.List(ref.Kind, ref.Namespace) {
 		if obj.GetName() == ref.Name && Key(plan.RefTo(obj)).APIVersion == group {
 			return obj

@@ -36,11 +36,14 @@ type Port struct {
 // cluster.
 func Of(service *corev1.Service, all []*corev1.Pod) (found []Endpoint) {
 	for _, pod := range all {
-		if pod.Namespace != service.Namespace || !Selects(service, pod.Labels) || pods.IsFinished(pod) || !hasAddress(pod) {
+		if pod.Namespace != service.Namespace || !Selects(service, pod.Labels) {
 			continue
 		}
-		endpoint := Endpoint{Pod: pod, Serving: pods.IsReady(pod), Terminating: pod.DeletionTimestamp != nil}
-		endpoint.Ready = service.Spec.PublishNotReadyAddresses || endpoint.Serving && !endpoint.Terminating
+		state := StateOf(pod)
+		if !state.isListed {
+			continue
+		}
+		endpoint := Endpoint{Pod: pod, Ready: state.IsReadyFor(service), Serving: state.isServing, Terminating: state.isTerminating}
 		for _, port := range service.Spec.Ports {
 			if number, exists := TargetPort(port, &pod.Spec); exists {
 				endpoint.Ports = append(endpoint.Ports, Port{Name: port.Name, Protocol: Protocol(port.Protocol), Number: number})
@@ -51,16 +54,27 @@ func Of(service *corev1.Service, all []*corev1.Pod) (found []Endpoint) {
 	return found
 }
 
+// State is what the endpoints show of a pod, beside its labels and ports. The zero value is that of
+// a pod that is no endpoint.
+type State struct{ isListed, isServing, isTerminating bool }
+
+// StateOf returns the state of a pod.
+func StateOf(pod *corev1.Pod) State {
+	if pods.IsFinished(pod) || !hasAddress(pod) {
+		return State{}
+	}
+	return State{isListed: true, isServing: pods.IsReady(pod), isTerminating: pod.DeletionTimestamp != nil}
+}
+
+// IsReadyFor reports whether the pod gets new connections from a Service that selects it.
+func (s State) IsReadyFor(service *corev1.Service) bool {
+	return s.isListed && (service.Spec.PublishNotReadyAddresses || s.isServing && !s.isTerminating)
+}
+
 // hasAddress reports whether the pod has an IP address. A ready pod has one, also in a dump from
 // which somebody has removed the addresses.
 func hasAddress(pod *corev1.Pod) bool {
 	return pod.Status.PodIP != "" || len(pod.Status.PodIPs) > 0 || pods.IsReady(pod)
-}
-
-// HasPort reports whether the endpoint is behind the port of the Service with this name. The only
-// port of a Service may have the empty name.
-func (e Endpoint) HasPort(name string) bool {
-	return slices.ContainsFunc(e.Ports, func(p Port) bool { return p.Name == name })
 }
 
 // HasSelector reports whether Kubernetes keeps the endpoints of the Service. Otherwise some other
@@ -88,10 +102,15 @@ func IsHeadless(service *corev1.Service) bool {
 // TargetPort returns the port of a pod to which a port of a Service forwards. A number is used as
 // it is, whether or not a container declares it. A name must be declared with the same protocol.
 func TargetPort(port corev1.ServicePort, pod *corev1.PodSpec) (number int32, exists bool) {
+	return TargetAmong(port, ContainerPorts(pod))
+}
+
+// TargetAmong is [TargetPort] for the ports that a pod declares.
+func TargetAmong(port corev1.ServicePort, ports []corev1.ContainerPort) (number int32, exists bool) {
 	if port.TargetPort.Type == intstr.Int || port.TargetPort.StrVal == "" {
 		return cmp.Or(port.TargetPort.IntVal, port.Port), true
 	}
-	for _, declared := range ContainerPorts(pod) {
+	for _, declared := range ports {
 		if declared.Name == port.TargetPort.StrVal && Protocol(declared.Protocol) == Protocol(port.Protocol) {
 			return declared.ContainerPort, true
 		}

@@ -20,9 +20,16 @@ import (
 func checkBudgets(s *state) (found finding.List) {
 	cluster := scheduling.New(s.cluster, nil)
 	isDrained := func(pod *corev1.Pod) bool { return scheduling.IsDrained(pod) && pods.IsActive(pod) }
-	hasTwo := func(pod *corev1.Pod) bool { return isDrained(pod) && len(cluster.Budgets(pod)) > 1 }
 	for _, namespace := range s.Namespaces() {
-		for _, budget := range objects.Decoded[*policyv1.PodDisruptionBudget](s.cluster.List("PodDisruptionBudget", namespace)) {
+		budgets := objects.Decoded[*policyv1.PodDisruptionBudget](s.cluster.List("PodDisruptionBudget", namespace))
+		budgetsOf := map[*corev1.Pod]int{}
+		for _, budget := range budgets {
+			for _, pod := range cluster.PodsOf(budget) {
+				budgetsOf[pod]++
+			}
+		}
+		hasTwo := func(pod *corev1.Pod) bool { return isDrained(pod) && budgetsOf[pod] > 1 }
+		for _, budget := range budgets {
 			status, _ := cluster.BudgetStatus(budget, s.Start)
 			selected := cluster.PodsOf(budget)
 			if slices.ContainsFunc(selected, hasTwo) {

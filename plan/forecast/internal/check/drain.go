@@ -92,7 +92,9 @@ func followEvictions(d *play.Drained) *serviceCheck {
 	}
 	for _, namespace := range evictedFrom(d) {
 		if !d.IsCutOff && len(d.Current.List("Service", namespace)) > 0 {
-			c.History = d.History()
+			if c.Before == nil {
+				c.History = d.History()
+			}
 			c.checkServicesIn(namespace)
 		}
 	}

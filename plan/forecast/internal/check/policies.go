@@ -39,7 +39,7 @@ func checkIngressPolicies(s *state) (found finding.List) {
 // hasStalePort reports whether a policy names a port that its pods have lost. checkReferences
 // reports that.
 func hasStalePort(s *state, policy *networkingv1.NetworkPolicy) bool {
-	before := &state{Result: s.Result, cluster: s.Observed}
+	before := newState(s.Result, s.Observed)
 	return slices.ContainsFunc(references.Of(policy), func(r references.Reference) bool {
 		return r.Port != nil && r.Resolve(s) != references.Resolved && r.Resolve(before) == references.Resolved
 	})

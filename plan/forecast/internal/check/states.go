@@ -25,11 +25,15 @@ type state struct {
 	cluster *snapshot.Cluster
 	// others replace the objects of the cluster. They are by kind and release.Key. nil is deleted.
 	others map[string]map[plan.Ref]plan.Object
+	lists  map[plan.Ref][]plan.Object // by kind and namespace, when first needed
+}
+
+func newState(result *apply.Result, cluster *snapshot.Cluster) *state {
+	return &state{result, cluster, map[string]map[plan.Ref]plan.Object{}, map[plan.Ref][]plan.Object{}}
 }
 
 func statesOf(result *apply.Result) (before, after *state) {
-	before = &state{result, result.Observed, map[string]map[plan.Ref]plan.Object{}}
-	after = &state{result, result.Current, map[string]map[plan.Ref]plan.Object{}}
+	before, after = newState(result, result.Observed), newState(result, result.Current)
 	for _, obj := range result.Previous {
 		if ref := plan.RefTo(obj); release.Find(result.Observed, ref) == nil {
 			before.put(ref, obj)
@@ -58,8 +62,16 @@ func (s *state) put(ref plan.Ref, obj plan.Object) {
 }
 
 // List returns the objects of a kind. It leaves out the pods of workloads: their templates are
-// alike on both sides, while only real pods have what webhooks add.
-func (s *state) List(kind, namespace string) (all []plan.Object) {
+// alike on both sides, while only real pods have what webhooks add. Do not change the result.
+func (s *state) List(kind, namespace string) []plan.Object {
+	place := plan.Ref{Kind: kind, Namespace: namespace}
+	if _, isKnown := s.lists[place]; !isKnown {
+		s.lists[place] = slices.Clip(s.list(kind, namespace))
+	}
+	return s.lists[place]
+}
+
+func (s *state) list(kind, namespace string) (all []plan.Object) {
 	for _, obj := range s.cluster.List(kind, namespace) {
 		_, isReplaced := s.others[kind][world.KeyOf(obj)]
 		if !isReplaced && (kind != "Pod" || !s.isControlled(obj)) {

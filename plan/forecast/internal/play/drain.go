@@ -88,6 +88,9 @@ type drain struct {
 
 	evicted  map[types.UID]bool
 	refusals map[types.UID]*scheduling.Refusal // the last one of each pod
+
+	arrived map[string][]plan.Ref // the pods that have ever been on each node
+	indexed int                   // the writes that arrived knows
 }
 
 // run cordons the nodes, empties one after the other, and lets the cluster settle.
@@ -125,8 +128,8 @@ func (d *drain) cordon(node string, isCordoned bool) {
 // empty evicts the pods of a node, and waits until they are gone. It returns false if kubectl would
 // wait for ever.
 func (d *drain) empty(node string) (isOver bool) {
-	waiting := slices.DeleteFunc(d.pods(), func(pod *corev1.Pod) bool {
-		return pod.Spec.NodeName != node || !scheduling.IsDrained(d.original(pod))
+	waiting := slices.DeleteFunc(d.podsOn(node), func(pod *corev1.Pod) bool {
+		return !scheduling.IsDrained(d.original(pod))
 	})
 	if d.refusesNode(waiting) { // kubectl leaves the node as it is, and goes on with the next one
 		return true
@@ -235,6 +238,32 @@ func (d *drain) stays(pod *corev1.Pod, since time.Time, reason why.Reason, messa
 func (d *drain) pods() []*corev1.Pod {
 	state := d.cluster.State()
 	return objects.OfType[*corev1.Pod](state.List("Pod", ""))
+}
+
+// podsOn returns the pods that are on a node now, sorted by namespace and name.
+func (d *drain) podsOn(node string) (found []*corev1.Pod) {
+	nodeOf := func(obj plan.Object) string {
+		if pod, isPod := obj.(*corev1.Pod); isPod {
+			return pod.Spec.NodeName
+		}
+		return ""
+	}
+	for _, write := range d.cluster.Writes()[d.indexed:] {
+		if name := nodeOf(write.After); name != "" && name != nodeOf(write.Before) {
+			d.arrived[name] = append(d.arrived[name], plan.RefTo(write.After))
+		}
+	}
+	d.indexed = len(d.cluster.Writes())
+	state := d.cluster.State()
+	for _, ref := range d.arrived[node] {
+		if pod, _ := state.Get(ref); nodeOf(pod) == node {
+			found = append(found, pod.(*corev1.Pod))
+		}
+	}
+	slices.SortFunc(found, func(a, b *corev1.Pod) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	return slices.Compact(found) // a later pod may have had the same name
 }
 
 // now returns a pod as it is now, or nil if it is gone.

@@ -47,6 +47,7 @@ func newDrain(p *Player, nodes []string, moving []*corev1.Pod) (*drain, error) {
 	d := &drain{
 		result: Drained{World: p.World, Nodes: nodes}, cast: cast{isMoving: map[types.UID]bool{}, loses: map[*member]bool{}},
 		patience: 10 * time.Minute, evicted: map[types.UID]bool{}, refusals: map[types.UID]*scheduling.Refusal{},
+		arrived: map[string][]plan.Ref{},
 	}
 	involved := d.involve(scheduling.New(p.Observed, nil), moving)
 	members, isInvolved := map[plan.Object]*member{}, map[types.UID]bool{}
@@ -83,7 +84,7 @@ func newDrain(p *Player, nodes []string, moving []*corev1.Pod) (*drain, error) {
 	}
 	concerns := p.concerns(all)
 	var err error
-	if d.scene, err = p.newScene(all, func(pod *corev1.Pod) bool { return isInvolved[pod.UID] || concerns(pod) }); err != nil {
+	if d.scene, err = p.newScene(all, func(pod neighbor) bool { return isInvolved[pod.UID] || concerns(pod) }); err != nil {
 		return nil, err
 	}
 	for _, c := range d.copies {

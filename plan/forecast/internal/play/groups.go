@@ -10,7 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/ptr"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -90,16 +92,43 @@ func (p *Player) sharedBy(m *member, hasFiniteNodes bool) (shared []string) {
 	return append(shared, "workload "+world.KeyOf(m.Object()).String()) // a change may contain it twice
 }
 
+// neighbor is a running pod, with what may bring it into the scene of another workload. Each scene
+// looks at all neighbors, so these facts are found only once.
+type neighbor struct {
+	*corev1.Pod
+	selectors            []labels.Selector
+	claims               []string
+	hasPorts, hasDevices bool
+}
+
+// neighbors returns the pods of the current cluster that have not finished.
+func (p *Player) neighbors() []neighbor {
+	if p.neighborsOf != p.Current {
+		p.neighborsOf, p.knownNeighbors = p.Current, nil
+		for _, pod := range objects.OfType[*corev1.Pod](p.Current.List("Pod", "")) {
+			if !pods.IsFinished(pod) {
+				p.knownNeighbors = append(p.knownNeighbors, neighbor{
+					Pod: pod, selectors: neighborSelectors(&pod.Spec), claims: world.ClaimNames(&pod.Spec),
+					hasPorts: len(scheduling.HostPorts(pod)) > 0, hasDevices: len(pod.Spec.ResourceClaims) > 0,
+				})
+			}
+		}
+	}
+	return p.knownNeighbors
+}
+
 // concerns returns a function that reports whether a pod of another workload matters to a group in
 // another way than by the resources that it requests.
-func (p *Player) concerns(members []*member) func(*corev1.Pod) bool {
+func (p *Player) concerns(members []*member) func(neighbor) bool {
 	var selectors []labels.Selector
 	var podLabels []labels.Set
 	quotas, claims := map[string]bool{}, map[string]bool{}
 	hasPorts, hasClaims, hasDevices, priority := false, false, false, int32(math.MinInt32)
 	for _, m := range members {
 		namespace := m.Ref.Namespace
-		quotas[namespace] = len(p.Current.List("ResourceQuota", namespace)) > 0
+		if len(p.Current.List("ResourceQuota", namespace)) > 0 {
+			quotas[namespace] = true
+		}
 		podLabels = append(podLabels, workloads.Template(m.Object()).Labels)
 		hasClaims = hasClaims || m.HasClaims() && p.Observed.Knows("CSINode") // a node attaches only so many volumes
 		priority = max(priority, p.priorityOf(m.Template()))
@@ -112,15 +141,15 @@ func (p *Player) concerns(members []*member) func(*corev1.Pod) bool {
 		}
 	}
 	mayPreempt := p.HasFiniteNodes()
-	return func(pod *corev1.Pod) bool {
-		selects := func(selectors []labels.Selector, set labels.Set) bool {
-			return slices.ContainsFunc(selectors, func(selector labels.Selector) bool { return selector.Matches(set) })
-		}
-		theirs := neighborSelectors(&pod.Spec)
+	selects := func(selectors []labels.Selector, set labels.Set) bool {
+		return slices.ContainsFunc(selectors, func(selector labels.Selector) bool { return selector.Matches(set) })
+	}
+	return func(pod neighbor) bool {
+		isShared := func(claim string) bool { return hasClaims || claims[pod.Namespace+"/"+claim] }
+		isSelected := func(set labels.Set) bool { return selects(pod.selectors, set) }
 		return quotas[pod.Namespace] || mayPreempt && ptr.Deref(pod.Spec.Priority, 0) < priority ||
-			hasPorts && len(world.HostPorts(&pod.Spec)) > 0 || hasDevices && len(pod.Spec.ResourceClaims) > 0 ||
-			slices.ContainsFunc(world.ClaimNames(&pod.Spec), func(claim string) bool { return hasClaims || claims[pod.Namespace+"/"+claim] }) ||
-			selects(selectors, pod.Labels) || slices.ContainsFunc(podLabels, func(set labels.Set) bool { return selects(theirs, set) })
+			hasPorts && pod.hasPorts || hasDevices && pod.hasDevices || slices.ContainsFunc(pod.claims, isShared) ||
+			selects(selectors, pod.Labels) || pod.selectors != nil && slices.ContainsFunc(podLabels, isSelected)
 	}
 }
 

@@ -18,7 +18,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/timeline"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
-	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/why"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -51,7 +50,7 @@ func (b *batch) Delete(workload plan.Object) {
 
 // Play simulates the batch, and moves the world to the end of it. It returns an outcome for each
 // workload that is written, and the writes of pods in the order of time.
-func (b *batch) Play() (outcomes []*Outcome, writes []sim.Write, err error) {
+func (b *batch) Play() (outcomes []*Outcome, writes []timeline.PodWrite, err error) {
 	p, changes := b.player, map[plan.Ref]plan.Object{}
 	p.progress.begin(podsOf(b.members))
 	for _, group := range p.groups(b.members) {
@@ -68,7 +67,7 @@ func (b *batch) Play() (outcomes []*Outcome, writes []sim.Write, err error) {
 		writes = append(writes, timeline.PodWrites(s.history.writes)...)
 		p.End = slices.MaxFunc([]time.Time{p.End, s.lastWrite()}, time.Time.Compare)
 	}
-	slices.SortStableFunc(writes, func(a, b sim.Write) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(writes, func(a, b timeline.PodWrite) int { return a.At.Compare(b.At) })
 	p.Update(changes)
 	for _, m := range b.members {
 		if m.Write != nil {

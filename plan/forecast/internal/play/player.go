@@ -10,6 +10,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/learn"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -22,6 +23,9 @@ type Player struct {
 	lastUID  types.UID        // see noteUIDs
 	planners []workloads.Kind // those of the caller, and then the others
 	progress progress
+
+	knownNeighbors []neighbor // see [Player.neighbors]
+	neighborsOf    *snapshot.Cluster
 }
 
 // New returns a player that has not changed the world yet.

@@ -55,7 +55,7 @@ type scene struct {
 
 // newScene loads workloads into a simulated cluster. Pods of other workloads are loaded if they
 // concern the members. The others only take room on their nodes.
-func (p *Player) newScene(members []*member, concerns func(*corev1.Pod) bool) (*scene, error) {
+func (p *Player) newScene(members []*member, concerns func(neighbor) bool) (*scene, error) {
 	s := p.emptyScene(members)
 	var all []plan.Object
 	for _, m := range members {
@@ -156,7 +156,7 @@ func (s *scene) namespaces() (namespaces []string) {
 
 // nodesAndBystanders returns the nodes, and the pods of other workloads that concern the members.
 // The nodes offer less than they have, since the remaining pods use a part of it.
-func (s *scene) nodesAndBystanders(concerns func(*corev1.Pod) bool) (all []plan.Object) {
+func (s *scene) nodesAndBystanders(concerns func(neighbor) bool) (all []plan.Object) {
 	nodes := objects.OfType[*corev1.Node](s.Current.List("Node", ""))
 	if !s.Observed.Knows("Node") {
 		nodes = s.standInNodes(s.members)
@@ -166,13 +166,14 @@ func (s *scene) nodesAndBystanders(concerns func(*corev1.Pod) bool) (all []plan.
 		requested[node.Name] = corev1.ResourceList{}
 	}
 	hasFiniteNodes := s.HasFiniteNodes()
-	for _, pod := range objects.OfType[*corev1.Pod](s.Current.List("Pod", "")) {
-		switch {
-		case s.oldPods[pod.UID] != nil || requested[pod.Spec.NodeName] == nil || pods.IsFinished(pod):
-		case concerns(pod):
+	for _, other := range s.neighbors() {
+		switch pod, isConcerned := other.Pod, concerns(other); {
+		case !isConcerned && !hasFiniteNodes:
+		case s.oldPods[pod.UID] != nil || requested[pod.Spec.NodeName] == nil:
+		case isConcerned:
 			s.bystanders[pod.UID] = pod
 			all = append(all, alone(pod))
-		case hasFiniteNodes:
+		default:
 			nodematch.Add(requested[pod.Spec.NodeName], nodematch.Allocated(pod))
 		}
 	}

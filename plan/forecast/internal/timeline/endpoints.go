@@ -1,7 +1,6 @@
 package timeline
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -9,11 +8,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/objects"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
@@ -29,18 +26,17 @@ type Route struct {
 // Reaches reports whether a pod is a ready endpoint of the route. The object may be nil.
 func (r Route) Reaches(obj plan.Object) bool {
 	pod, isPod := obj.(*corev1.Pod)
-	return isPod && slices.ContainsFunc(endpoints.Of(r.Service, []*corev1.Pod{pod}), func(e endpoints.Endpoint) bool {
-		return e.Ready && (r.Port == nil || e.HasPort(r.Port.Name))
-	})
+	return isPod && pod.Namespace == r.Service.Namespace && endpoints.StateOf(pod).IsReadyFor(r.Service) &&
+		r.fits(pod.Labels, endpoints.ContainerPorts(&pod.Spec))
 }
 
-// fits reports whether the ready pods of a template would be endpoints of the route.
-func (r Route) fits(template *corev1.PodTemplateSpec) bool {
+// fits reports whether a pod would be an endpoint of the route if it were ready.
+func (r Route) fits(labels map[string]string, ports []corev1.ContainerPort) bool {
 	if r.Port == nil {
-		return endpoints.Selects(r.Service, template.Labels)
+		return endpoints.Selects(r.Service, labels)
 	}
-	_, hasPort := endpoints.TargetPort(*r.Port, &template.Spec)
-	return hasPort && endpoints.Selects(r.Service, template.Labels)
+	_, hasPort := endpoints.TargetAmong(*r.Port, ports)
+	return hasPort && endpoints.Selects(r.Service, labels)
 }
 
 // Traffic is how many ready endpoints a route has over time.
@@ -58,21 +54,23 @@ type level struct {
 
 // Traffic follows the endpoints while clients move from one route to another. A Service is written
 // at once, but its pods are replaced one by one.
-func (h History) Traffic(from, to Route) Traffic {
+func (h *History) Traffic(from, to Route) Traffic {
 	t, ready := Traffic{Route: to, Pods: map[string]bool{}}, map[string]bool{}
-	for _, pod := range h.Before.List("Pod", from.Service.Namespace) {
+	for _, pod := range h.podsBehind(from.Service) {
 		if from.Reaches(pod) {
 			t.Before, t.Pods[pod.GetName()] = t.Before+1, true
 		}
+	}
+	for _, pod := range h.podsBehind(to.Service) {
 		if to.Reaches(pod) {
 			ready[pod.GetName()], t.Pods[pod.GetName()] = true, true
 		}
 	}
 	t.Levels = []level{{0, len(ready)}}
-	for _, write := range h.writesBehind(to.Service) {
-		pod := write.Object().(*corev1.Pod)
-		if delete(ready, pod.Name); to.Reaches(write.After) {
-			ready[pod.Name], t.Pods[pod.Name] = true, true
+	for _, write := range h.writes.behind(to.Service) {
+		delete(ready, write.name)
+		if write.state.IsReadyFor(to.Service) && to.fits(write.labels, write.ports) {
+			ready[write.name], t.Pods[write.name] = true, true
 		}
 		t.add(level{write.At.Sub(h.Start), len(ready)})
 	}
@@ -119,8 +117,8 @@ var controllerLabels = []string{
 
 // DependsOnOthers reports whether a pod is an endpoint only because a controller has labeled it, as
 // the leader of a database is, or a webhook has added its port. The simulated pods lack both.
-func (h History) DependsOnOthers(r Route) bool {
-	for _, pod := range objects.OfType[*corev1.Pod](h.Before.List("Pod", r.Service.Namespace)) {
+func (h *History) DependsOnOthers(r Route) bool {
+	for _, pod := range objects.OfType[*corev1.Pod](h.podsBehind(r.Service)) {
 		owner := metav1.GetControllerOfNoCopy(pod)
 		if owner == nil || !r.Reaches(pod) {
 			continue
@@ -132,7 +130,7 @@ func (h History) DependsOnOthers(r Route) bool {
 		for _, key := range controllerLabels {
 			metav1.SetMetaDataLabel(&template.ObjectMeta, key, pod.Labels[key])
 		}
-		if !r.fits(template) {
+		if !r.fits(template.Labels, endpoints.ContainerPorts(&template.Spec)) {
 			return true
 		}
 	}
@@ -145,60 +143,91 @@ type History struct {
 	// After has the state when all workloads have settled.
 	Before, After *snapshot.Cluster
 	Start         time.Time
-	// The writes of pods in the order of time, under each label that the pod has before or after.
-	byLabel map[label][]*sim.Write
+	writes        byLabel[*PodWrite]              // in the order of time
+	pods          map[string]byLabel[plan.Object] // of Before, by namespace, when first needed
 }
 
-type label struct{ namespace, key, value string }
-
 // WithWrites returns the history with the writes of pods, which [PodWrites] returns.
-func (h History) WithWrites(writes []sim.Write) History {
-	h.byLabel = map[label][]*sim.Write{}
-	for i := range writes {
-		write := &writes[i]
-		for _, pod := range []plan.Object{write.Before, write.After} {
-			if pod == nil {
-				continue
-			}
-			for key, value := range pod.GetLabels() {
-				l := label{pod.GetNamespace(), key, value}
-				if known := h.byLabel[l]; len(known) == 0 || known[len(known)-1] != write {
-					h.byLabel[l] = append(known, write)
-				}
-			}
-		}
+func (h History) WithWrites(writes []PodWrite) History {
+	h.writes = byLabel[*PodWrite]{}
+	for i, write := range writes {
+		h.writes.add(write.namespace, write.labels, &writes[i])
 	}
 	return h
 }
 
-// writesBehind returns the writes of the pods that a Service selects, and maybe some more.
-func (h History) writesBehind(service *corev1.Service) (fewest []*sim.Write) {
+// podsBehind returns the old pods that a Service selects, and maybe some more.
+func (h *History) podsBehind(service *corev1.Service) []plan.Object {
+	if h.pods == nil {
+		h.pods = map[string]byLabel[plan.Object]{}
+	}
+	if h.pods[service.Namespace] == nil {
+		h.pods[service.Namespace] = byLabel[plan.Object]{}
+		for _, pod := range h.Before.List("Pod", service.Namespace) {
+			h.pods[service.Namespace].add(service.Namespace, pod.GetLabels(), pod)
+		}
+	}
+	return h.pods[service.Namespace].behind(service)
+}
+
+// byLabel lists values under the labels of pods.
+type byLabel[T any] map[label][]T
+
+type label struct{ namespace, key, value string }
+
+func (index byLabel[T]) add(namespace string, labels map[string]string, entry T) {
+	for key, value := range labels {
+		l := label{namespace, key, value}
+		index[l] = append(index[l], entry)
+	}
+}
+
+// behind returns the values for the pods that a Service selects, and maybe some more.
+func (index byLabel[T]) behind(service *corev1.Service) (fewest []T) {
 	for i, key := range slices.Sorted(maps.Keys(service.Spec.Selector)) {
-		writes := h.byLabel[label{service.Namespace, key, service.Spec.Selector[key]}]
-		if i == 0 || len(writes) < len(fewest) {
-			fewest = writes
+		entries := index[label{service.Namespace, key, service.Spec.Selector[key]}]
+		if i == 0 || len(entries) < len(fewest) {
+			fewest = entries
 		}
 	}
 	return fewest
 }
 
-// PodWrites returns the writes that may change whether a pod is an endpoint. The other versions of
-// the objects would be most of the memory of a large change.
-func PodWrites(all []sim.Write) (writes []sim.Write) {
-	state := func(pod *corev1.Pod) [4]bool {
-		return [...]bool{pods.IsReady(pod), pods.IsFinished(pod), pod.DeletionTimestamp != nil, pod.Status.PodIP != ""}
+// PodWrite is a change of whether a pod is an endpoint. It keeps only what a Service looks at: the
+// versions of the pods would be most of the memory of a large change.
+type PodWrite struct {
+	At              time.Time
+	namespace, name string
+	labels          map[string]string
+	ports           []corev1.ContainerPort
+	state           endpoints.State
+}
+
+// PodWrites returns the writes that matter to Services.
+func PodWrites(all []sim.Write) (writes []PodWrite) {
+	add := func(at time.Time, pod *corev1.Pod, state endpoints.State) {
+		writes = append(writes, PodWrite{at, pod.Namespace, pod.Name, pod.Labels, endpoints.ContainerPorts(&pod.Spec), state})
 	}
-	kept := map[types.UID]plan.Object{}
+	var absent endpoints.State
 	for _, write := range all {
-		before, _ := write.Before.(*corev1.Pod)
-		after, _ := write.After.(*corev1.Pod)
-		isSame := before != nil && after != nil && state(before) == state(after) && maps.Equal(before.Labels, after.Labels)
-		if before == nil && after == nil || isSame {
+		pod, isPod := write.Object().(*corev1.Pod)
+		if !isPod {
 			continue
 		}
-		uid := write.Object().GetUID()
-		write.Before, kept[uid] = cmp.Or(kept[uid], write.Before), write.After
-		writes = append(writes, write)
+		from, to := absent, absent
+		if write.After != nil {
+			to = endpoints.StateOf(pod)
+		}
+		if before, existed := write.Before.(*corev1.Pod); existed {
+			from = endpoints.StateOf(before)
+			if from != absent && !maps.Equal(before.Labels, pod.Labels) {
+				from = absent // the pod leaves the Services of its old labels
+				add(write.At, before, absent)
+			}
+		}
+		if from != to {
+			add(write.At, pod, to)
+		}
 	}
 	return writes
 }
