@@ -72,12 +72,13 @@ func (p program) checkSubfolders(name string, isRecursive bool) error {
 	return nil
 }
 
-// readDump reads what was saved from a cluster, and says in one line what it has skipped.
-func (p program) readDump(names []string) manifest.Dump {
+// readDump reads what was saved from a cluster, and says in one line what it has skipped. See
+// [saveMemory] for afterReading.
+func (p program) readDump(names []string) (dump manifest.Dump, afterReading func()) {
 	meter, done := p.busy("reading", "objects")
 	inputs, invalid := p.unpack(true, names)
-	defer saveMemory(inputs)()
-	dump := manifest.Reader{IsReadOnly: true, Progress: meter.add}.ReadDump(inputs...)
+	afterReading = saveMemory(inputs)
+	dump = manifest.Reader{IsReadOnly: true, Progress: meter.add}.ReadDump(inputs...)
 	done()
 	dump.Invalid = append(invalid, dump.Invalid...)
 	if p.dumpLogs != nil {
@@ -86,7 +87,7 @@ func (p program) readDump(names []string) manifest.Dump {
 	if dump.Skipped != "" {
 		fmt.Fprintf(p.stderr, "note: %s\n", dump.Skipped)
 	}
-	return dump
+	return dump, afterReading
 }
 
 // readFiles returns the objects of all files, and what is wrong with the files themselves.

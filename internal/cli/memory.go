@@ -6,6 +6,7 @@ import (
 	"math"
 	"os"
 	"regexp"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"strconv"
@@ -40,19 +41,41 @@ func guardMemory(stderr io.Writer) {
 	}()
 }
 
-// saveMemory collects garbage more often if the inputs are large. By default the heap grows to
-// twice what is in use, and nearly all objects of a dump stay in use. Its result is called after
-// reading.
+// By how many percent the heap may grow before garbage is collected. Go's default is 100.
+const (
+	growthWhileReading  = 25  // nearly all objects of a dump stay in use
+	growthBesideDump    = 50  // most answers need little more than the dump
+	growthInSimulation  = 125 // a simulation of many workloads makes much garbage
+	growthInSmallChange = 400 // the same, and a chart needs little memory
+)
+
+// Above these sizes, memory matters more than time.
+const manyBytes, manyManifests = 16 << 20, 300
+
+// allowGrowth sets how often garbage is collected, unless the user has done so.
+func allowGrowth(percent int) (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	before := debug.SetGCPercent(percent)
+	return func() { debug.SetGCPercent(before) }
+}
+
+// saveMemory collects garbage more often if the inputs are large. Call its result when the objects
+// are decoded, and their text is no longer in use.
 func saveMemory(inputs []manifest.Input) (afterReading func()) {
 	size := 0
 	for _, input := range inputs {
 		size += len(input.Data)
 	}
-	if size < 16<<20 || os.Getenv("GOGC") != "" {
+	if size < manyBytes {
 		return func() {}
 	}
-	debug.SetGCPercent(25)
-	return func() { debug.SetGCPercent(50) } // a simulation makes much more garbage
+	allowGrowth(growthWhileReading)
+	return func() {
+		runtime.GC() // otherwise the text counts toward the next limit
+		allowGrowth(growthBesideDump)
+	}
 }
 
 // availableMemory returns how many bytes the process may still take: the least of what the machine,

@@ -23,7 +23,8 @@ func (p program) observe(o commonOptions) (*snapshot.Cluster, error) {
 		l, err := p.kubectl.ListAll(o.Flags, o.use, p.stderr)
 		return p.snapshot(l), err
 	}
-	dump := p.readDump(o.from)
+	dump, afterReading := p.readDump(o.from)
+	defer afterReading()
 	if err := dump.Err(); err != nil {
 		return nil, err
 	}

@@ -36,7 +36,8 @@ func (p program) plan(o planOptions) (int, error) {
 		}
 	}
 	items, invalid := p.readFiles(false, files...)
-	dump := p.readDump(o.from)
+	dump, afterReading := p.readDump(o.from)
+	afterReading()
 	saved, invalid := dump.Items, append(invalid, dump.Invalid...)
 	cluster := p.saved(o.commonOptions, saved)
 	in.now = cluster.Now()

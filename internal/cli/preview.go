@@ -7,8 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -29,8 +27,8 @@ func (p program) preview(o previewOptions) (int, error) {
 	case o.target == nil && len(o.manifests) == 0:
 		return p.previewDemo(o)
 	}
-	if len(o.base) > 0 && os.Getenv("GOGC") == "" { // manifests need little memory, and a simulation makes much garbage
-		defer debug.SetGCPercent(debug.SetGCPercent(400))
+	if len(o.base) > 0 {
+		defer allowGrowth(growthInSmallChange)()
 	}
 	c, err := p.readChange(o)
 	if err != nil {
