@@ -13,6 +13,7 @@ import (
 type forecastData struct {
 	Workload      plan.Ref     `json:"workload"`
 	Done          bool         `json:"done"`
+	Incomplete    bool         `json:"incomplete,omitempty"`
 	Reasons       []string     `json:"reasons"`
 	Seconds       float64      `json:"seconds"`
 	MinAvailable  int          `json:"minAvailable"`
@@ -75,6 +76,7 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 	}
 	return json.Marshal(struct {
 		Verdict     Severity        `json:"verdict"`
+		Incomplete  bool            `json:"incomplete,omitempty"`
 		AppliedWith string          `json:"appliedWith,omitempty"`
 		Findings    []Finding       `json:"findings"`
 		Workloads   []forecastData  `json:"workloads"`
@@ -83,7 +85,7 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		Endpoints   []endpointsData `json:"endpoints,omitempty"`
 		Unchecked   []plan.Ref      `json:"uncheckedObjects,omitempty"`
 	}{
-		cmp.Or(r.Worst(), "ok"), r.AppliedWith, append([]Finding{}, r.Findings...), workloads,
+		cmp.Or(r.Worst(), "ok"), r.isCutOff(), r.AppliedWith, append([]Finding{}, r.Findings...), workloads,
 		append([]plan.Ref{}, r.Removed...), append([]string{}, r.NotChecked...), endpointsAsData(r.services), r.unchecked,
 	})
 }
@@ -93,6 +95,7 @@ func (f *Forecast) data() forecastData {
 	data := forecastData{
 		Workload: f.Workload, Done: f.isDone(), Change: f.change, AssumedTimes: f.hasAssumedTimes, Reasons: []string{},
 		Moments: []momentData{}, Pods: []podData{}, Assumptions: f.Assumptions, DownSeconds: f.timeline.Downtime().Seconds(),
+		Incomplete: f.isCutOff,
 	}
 	if !f.isDone() {
 		data.Reasons = []string{words.Diagnosis(f.End)}

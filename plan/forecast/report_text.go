@@ -154,7 +154,7 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 		verdict = "OK with " + text.Count(r.count(Warning), "warning") + ": " + scope
 	}
 	if r.Worst() != Refusal && r.Worst() != Failure {
-		if slices.ContainsFunc(r.Forecasts, func(f *Forecast) bool { return f.isCutOff }) {
+		if r.isCutOff() {
 			verdict = "Incomplete: the simulation has ended before the change is rolled out"
 		}
 		verdict += downtimeOf(slices.DeleteFunc(changed, func(f *Forecast) bool { return f.timeline.Outage == 0 || !isMentioned(f) }))
@@ -167,6 +167,11 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 		verdict += fmt.Sprintf(" (forecast for %s)", tool.Title)
 	}
 	return words.OneLine(verdict)
+}
+
+// isCutOff reports whether the end of some rollout is not known.
+func (r *Report) isCutOff() bool {
+	return slices.ContainsFunc(r.Forecasts, func(f *Forecast) bool { return f.isCutOff })
 }
 
 // headline is the verdict without the downtime that every update has.
