@@ -202,9 +202,10 @@ func (t *Timeline) noteLevel(available int) {
 func (t *Timeline) lowest() int {
 	levels := t.levels
 	if end := t.Moments[len(t.Moments)-1].Available; levels[0] == 0 {
-		levels = levels[slices.IndexFunc(levels, func(level int) bool { return level >= end }):]
+		levels = levels[max(0, slices.IndexFunc(levels, func(level int) bool { return level >= end })):]
 	}
-	return slices.Min(levels)
+	// A hook that runs twice replaces pods that were not available yet at the start.
+	return max(0, slices.Min(levels))
 }
 
 // Took returns how long the rollout takes. The pods of a Job may be deleted long after its end.
