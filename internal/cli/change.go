@@ -36,7 +36,7 @@ func (p program) readChange(o previewOptions) (*change, error) {
 	if len(o.manifests) == 0 {
 		return p.editedWorkload(o)
 	}
-	c := &change{Change: forecast.Change{ApplyWith: o.applyWith}}
+	c := &change{Change: forecast.Change{ApplyWith: o.applyWith, Refused: map[plan.Ref]string{}}}
 	var previous []manifest.Item
 	var err, errPrevious error
 	kubectl.InParallel(
@@ -107,22 +107,36 @@ func namedNamespace(items []manifest.Item) string {
 	return manifest.OnlyNamespace(named)
 }
 
-// checkNamespace finds a -n that none of the manifests is in. A chart may span namespaces.
+// checkNamespace finds the objects that kubectl refuses because they are not in the namespace of
+// -n. If the tool is only assumed, the manifests may be those of a chart that spans namespaces.
 func (c *change) checkNamespace(namespace string) error {
 	isThere := func(i manifest.Item) bool { return i.Ref.Namespace == namespace }
-	other := slices.IndexFunc(c.items, func(i manifest.Item) bool { return i.Ref.Namespace != "" })
-	if namespace == "" || other < 0 || slices.ContainsFunc(c.items, isThere) {
+	isElsewhere := func(i manifest.Item) bool { return i.Ref.Namespace != "" && !isThere(i) }
+	first := slices.IndexFunc(c.items, isElsewhere)
+	if namespace == "" || first < 0 {
 		return nil
 	}
-	if r, err := c.release(func(plan.Ref) plan.Object { return nil }); err != nil || r.Tool.Prunes() {
+	r, err := c.release(func(plan.Ref) plan.Object { return nil })
+	switch {
+	case err != nil || !r.Tool.RefusesOtherNamespaces:
 		return err
+	case !slices.ContainsFunc(c.items, isThere):
+		return c.items[first].MoveTo(namespace)
+	case !r.IsCertain:
+		c.notChecked = append(c.notChecked, fmt.Sprintf("whether the change is applied with kubectl -n %s, which refuses %s", namespace, c.items[first].Ref))
+		return nil
 	}
-	return c.items[other].MoveTo(namespace) // kubectl refuses that
+	for _, item := range c.items {
+		if isElsewhere(item) {
+			c.Refused[item.Ref] = fmt.Sprintf("with -n %s, kubectl refuses an object of the namespace %s", namespace, item.Ref.Namespace)
+		}
+	}
+	return nil
 }
 
 // release returns what the tool does with the manifests.
 func (c *change) release(find func(plan.Ref) plan.Object) (*release.Release, error) {
-	return release.Of(c.ApplyWith, c.Manifests, c.Previous, find)
+	return release.Of(release.Input{ApplyWith: c.ApplyWith, Manifests: c.Manifests, Previous: c.Previous, Origins: c.Origins, Find: find})
 }
 
 // asksServer reports whether there is an API server that knows more than the simulation.
@@ -235,6 +249,7 @@ func (p program) editedWorkload(o previewOptions) (*change, error) {
 	}
 	c := &change{Change: forecast.Change{Manifests: []plan.Object{workload}, ApplyWith: string(release.Kubectl)}, cluster: cluster}
 	if o.asksServer() {
+		c.Refused = map[plan.Ref]string{}
 		err = c.record([]*attempt{{object: workload, args: []string{"replace"}}}, p.dryRunner(o))
 	}
 	return c, err

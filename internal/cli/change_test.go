@@ -144,7 +144,10 @@ func TestInputsOfAChange(t *testing.T) {
 		{"-R -f tree --base old.yaml --min-available 100% --accept MinAvailableViolated=deploy/checkout", exitOK, "accepted: Deployment"},
 		{"-R -f tree --base old.yaml --min-available 100% --accept MinAvailableViolated=deploy/other", exitFound, "failure: Deployment"},
 		{"-f old.yaml --base old.yaml --accept Whatever", exitError, "is not a known reason"},
-		{"-f old.yaml --base old.yaml --apply-with helm3", exitError, "choose from kubectl"},
+		{"-f old.yaml --base old.yaml --apply-with helm2", exitError, "choose from kubectl"},
+		{"-f old.yaml --base old.yaml --apply-with helm3,force-conflicts", exitError, "choose from wait, take-ownership"},
+		{"-f spans.yaml --base old.yaml -nshop --apply-with kubectl", exitError, "refusal: ConfigMap monitoring/dashboard: with -n shop"},
+		{"-f spans.yaml --base old.yaml -nshop --apply-with helm4,wait", exitOK, "(forecast for Helm 4)"},
 	} {
 		p, stdout, stderr := newProgram("")
 		if status := p.run(append([]string{"preview"}, strings.Fields(test.args)...)); status != test.status || !strings.Contains(stdout.String()+stderr.String(), test.want) {

@@ -2,15 +2,12 @@ package cli
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/cli/kubectl"
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
@@ -63,7 +60,8 @@ func (p program) askServer(o previewOptions, c *change) error {
 	}
 	var attempts []*attempt
 	for _, step := range r.Steps {
-		if a := c.attemptFor(step); a != nil {
+		if a := c.attemptFor(r, step); a != nil {
+			a.object = r.Stamped(step, a.object)
 			attempts = append(attempts, a)
 		}
 	}
@@ -88,12 +86,14 @@ func (o previewOptions) ownObjects(objects []plan.Object) *kubectl.Query {
 
 // attemptFor returns the dry run that does what the tool does with an object. It returns nil if a
 // dry run cannot tell, since it stores nothing: the object needs another one of the change.
-func (c *change) attemptFor(step *release.Step) *attempt {
-	a := &attempt{object: step.Manifest}
+func (c *change) attemptFor(r *release.Release, step *release.Step) *attempt {
+	a := &attempt{object: step.Sent()}
 	isUnchanged := step.Previous != nil && equality.Semantic.DeepEqual(step.Previous.Object, step.Manifest.Object)
 	_, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind)
 	switch {
-	case step.Phase == release.Skipped || step.IsHook && step.Live != nil || slices.Contains(c.missing, step.Ref.Namespace) || c.defines(step.Ref):
+	case step.Phase == release.Skipped || step.IsEncrypted || (step.IsRecreated || step.MustBeNew) && step.Live != nil:
+		return nil
+	case slices.Contains(c.missing, step.Ref.Namespace) || !isBuiltIn && isRedefined(r, step):
 		return nil
 	case step.Ref.Name == "":
 		a.args = []string{"create"}
@@ -123,22 +123,16 @@ func (c *change) attemptFor(step *release.Step) *attempt {
 	return a
 }
 
-// defines reports whether the change contains the CustomResourceDefinition of an object.
-func (c *change) defines(ref plan.Ref) bool {
-	return slices.ContainsFunc(c.Manifests, func(obj plan.Object) bool {
-		definition, ok := obj.(*unstructured.Unstructured)
-		if !ok || definition.GetKind() != "CustomResourceDefinition" {
-			return false
-		}
-		kind, _, _ := unstructured.NestedString(definition.Object, "spec", "names", "kind")
-		return kind == ref.Kind && strings.HasSuffix(definition.GetName(), "."+kinds.Group(ref.APIVersion))
+// isRedefined reports whether the release changes the CustomResourceDefinition of an object in time.
+func isRedefined(r *release.Release, step *release.Step) bool {
+	return slices.ContainsFunc(r.Steps, func(other *release.Step) bool {
+		return other.Defines(step.Ref) && other.ChangesContent() && (!r.IsCertain || other.Precedes(step))
 	})
 }
 
 // record runs dry runs, and adds their answers to the change.
 func (c *change) record(attempts []*attempt, run func([]*attempt)) error {
 	run(attempts)
-	c.Refused = map[plan.Ref]string{}
 	var unasked []*attempt
 	for _, a := range attempts {
 		switch {
@@ -146,7 +140,7 @@ func (c *change) record(attempts []*attempt, run func([]*attempt)) error {
 			return a.err
 		case a.stored != nil && a.object.GetName() != "":
 			c.Stored = append(c.Stored, a.stored)
-		case a.refusal != "" && !c.needsOther(a.refusal):
+		case a.refusal != "":
 			c.Refused[plan.RefTo(a.object)] = a.refusal
 		case a.unasked != "":
 			unasked = append(unasked, a)
@@ -160,19 +154,6 @@ func (c *change) record(attempts []*attempt, run func([]*attempt)) error {
 		c.notChecked = append(c.notChecked, fmt.Sprintf(note, fmt.Sprint(len(unasked), " of the objects"), unasked[0].unasked))
 	}
 	return nil
-}
-
-// needsOther reports whether a dry run has failed for lack of another object of the same change,
-// such as a ServiceAccount, or at a webhook that the change updates.
-func (c *change) needsOther(refusal string) bool {
-	return slices.ContainsFunc(c.Manifests, func(obj plan.Object) bool {
-		if _, webhook, isDown := strings.Cut(refusal, "failed calling webhook "); isDown && strings.HasSuffix(plan.KindOf(obj).Kind, "WebhookConfiguration") {
-			name, _, _ := strings.Cut(webhook, ":")
-			data, _ := json.Marshal(obj) // it was read from JSON
-			return bytes.Contains(data, []byte(name))
-		}
-		return obj.GetName() != "" && strings.Contains(refusal, strconv.Quote(obj.GetName())+" not found")
-	})
 }
 
 func hasObject(items []manifest.Item, kind, name string) bool {

@@ -2,6 +2,7 @@ package objects
 
 import (
 	"slices"
+	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,4 +23,10 @@ func HasEnded(job *batchv1.Job) bool {
 	return slices.ContainsFunc(job.Status.Conditions, func(c batchv1.JobCondition) bool {
 		return (c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed) && c.Status == corev1.ConditionTrue
 	})
+}
+
+// IsInvented reports whether a simulated API server has created an object. Its UIDs count up from
+// zeros.
+func IsInvented(obj metav1.Object) bool {
+	return strings.HasPrefix(string(obj.GetUID()), "00000000-0000-4000-8000-")
 }

@@ -3,9 +3,15 @@ package reasons
 // The findings of a forecast about a change as a whole. A rollout that hangs has the reason of its
 // cause, as why gives it.
 var (
-	Refused = finding("Refused", "refusal",
+	Refused = finding("Refused", "refusal, warning",
 		"The API server refuses an object of the change.",
 		"Correct what the message names.")
+	RefusedByTool = finding("RefusedByTool", "refusal, warning",
+		"The deploy tool cannot write an object, although the API server would accept it.",
+		"Correct what the message names.")
+	ObjectExists = finding("ObjectExists", "refusal, warning",
+		"An object exists already, and the deploy tool neither adopts nor replaces it.",
+		"Give the object another name, or run Helm with --take-ownership.")
 	FieldImmutable = finding("FieldImmutable", "refusal, warning",
 		"The change sets a field that may not change after the object is created.",
 		"Keep the old value, or delete the object before you apply the change.")
@@ -74,6 +80,9 @@ var (
 	DataDeleted = finding("DataDeleted", "warning",
 		"The change deletes an object that holds data: a claim, a namespace or a CustomResourceDefinition.",
 		"Keep the object and its name, or protect it with the annotation of your deploy tool.")
+	ConfirmationRequired = finding("ConfirmationRequired", "warning",
+		"The deploy tool stops until somebody confirms a deletion.",
+		"Confirm the deletion in Argo CD when the sync has begun.")
 	DataLeftBehind = finding("DataLeftBehind", "warning",
 		"After the change no pod mounts a claim that has data, or the pods mount another folder of it.",
 		"Keep the old name of the StatefulSet or the claim, or copy the data.")

@@ -25,8 +25,9 @@ type Change struct {
 	// Previous are the manifests of the last release, if they are known. They tell which fields and
 	// which objects the change removes.
 	Previous []plan.Object
-	// ApplyWith is "kubectl", "server-side", "helm", "argocd" or "flux". If it is empty, labels,
-	// annotations and field managers decide, and nothing is pruned.
+	// ApplyWith is a value of the flag --apply-with, such as "kubectl", "argocd" or "helm4,wait": see
+	// docs/preview.md. If it is empty, labels, annotations and field managers decide, and nothing is
+	// pruned.
 	ApplyWith string
 
 	// Stored and Refused are the answers of an API server to a dry run of the manifests: the
@@ -103,8 +104,9 @@ func newRequest(cluster *snapshot.Cluster, change Change, options Options) (*app
 		r.Refused[release.Key(ref)] = refusal
 	}
 	var err error
-	r.Release, err = release.Of(change.ApplyWith, change.Manifests, change.Previous, func(ref plan.Ref) plan.Object {
-		return release.Find(r.Observed, ref)
+	r.Release, err = release.Of(release.Input{
+		ApplyWith: change.ApplyWith, Manifests: change.Manifests, Previous: change.Previous, Origins: change.Origins,
+		Find: func(ref plan.Ref) plan.Object { return release.Find(r.Observed, ref) },
 	})
 	return r, err
 }
@@ -119,7 +121,10 @@ func reportOn(r *apply.Request, options Options) (*Report, error) {
 	}
 	judgment := check.Change(result, found, check.Limits{MinAvailable: options.MinAvailable, Within: options.Within})
 
-	report := &Report{AppliedWith: string(r.Release.Tool.Family), Removed: r.Removed(), services: judgment.Services, unchecked: judgment.Unchecked}
+	report := &Report{
+		AppliedWith: string(r.Release.Tool.Family), Removed: r.Removed(),
+		tool: r.Release.Tool.Title, services: judgment.Services, unchecked: judgment.Unchecked,
+	}
 	report.Findings, report.NotChecked = export(judgment.Findings)
 	for _, step := range result.WorkloadSteps() {
 		f := report.forecastOfStep(result, step)

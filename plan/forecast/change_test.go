@@ -213,7 +213,7 @@ func TestFindings(t *testing.T) {
 		{"a stored version that stays", definition("{name: v1, storage: true}"), definition("{name: v1}, {name: v2, storage: true}"), "", "", "not simulated: CustomResourceDefinition widgets"},
 		{"a removed API version", plain, plain + budget("policy/v1beta1", "maxUnavailable: 1"), "", "refusal APIVersionRemoved PodDisruptionBudget web", "policy/v1"},
 		{"an API version as old as the base", budget("policy/v1beta1", "maxUnavailable: 1"), budget("policy/v1beta1", "maxUnavailable: 2"), "", "warning APIVersionRemoved PodDisruptionBudget web", ""},
-		{"leaving an old API version", budget("policy/v1beta1", "maxUnavailable: 1"), budget("policy/v1", "maxUnavailable: 1"), "helm", "", ""},
+		{"leaving an old API version", budget("policy/v1beta1", "maxUnavailable: 1"), budget("policy/v1", "maxUnavailable: 1"), "kubectl", "", ""},
 		{"a budget that blocks", plain + budget("policy/v1", "minAvailable: 1"), plain + budget("policy/v1", "minAvailable: 2"), "", "warning BudgetBlocksDrains PodDisruptionBudget web", ""},
 		{"a second budget", plain + budget("policy/v1", "minAvailable: 1"), plain + strings.Replace(budget("policy/v1", "minAvailable: 1"), "name: web", "name: all", 1), "",
 			"warning BudgetBlocksDrains PodDisruptionBudget web, warning BudgetBlocksDrains PodDisruptionBudget all", "another PodDisruptionBudget"},

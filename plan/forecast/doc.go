@@ -50,14 +50,20 @@
 // that exclude each other, and changes of immutable fields. It accepts a value that depends on the
 // settings of the cluster, such as a NodePort, and a value that was invalid before the change.
 //
-// # Hooks and removed fields
+// # Deploy tools
 //
-// The object of a hook is deleted and created again. If a pre hook fails, the other forecasts show
-// what happens once it is fixed. Test, delete and rollback hooks do not run. Flux recreates an
-// object with "force: enabled" if an immutable field changes. A client-side apply removes a field
-// that the last manifest had, and a server-side apply removes it if no other manager owns it.
-// Without [Change.Previous], managedFields show these fields, except those that another client has
-// changed after a client-side apply.
+// A hook is deleted and created again, unless its delete policy says otherwise. If a pre hook, a
+// sync wave or an object fails, the other forecasts show what happens once it is fixed. Test, delete
+// and rollback hooks do not run. With a base, the hooks of the last release are assumed to have
+// succeeded, and an object that only the change has is assumed not to exist.
+//
+// A client-side apply removes a field that the last manifest had, and a server-side apply removes it
+// if no other manager owns it. Without [Change.Previous], managedFields show these fields, except
+// those that another client has changed after a client-side apply. A key that is dropped from the
+// stringData of a Secret counts as removed, although it stays until the Secret is created again.
+//
+// A dry run sees the old cluster. Its refusal does not count if the change first modifies the cause,
+// such as a quota or a policy.
 //
 // # Services
 //
@@ -88,7 +94,8 @@
 //     NetworkPolicy, only closed ports and a total ban on egress are checked, and only after the
 //     rollout.
 //   - RBAC: single rules. A workload gets a warning only if it loses all its roles.
-//   - Deploy tools: sync waves outside of PreSync and PostSync hooks.
+//   - Deploy tools: the settings of an Application, a Kustomization or a HelmRelease, the health of
+//     objects that are no workloads, and the flags of Helm that are no options of --apply-with.
 //   - Programs: load, a new image, the effect of a setting, node autoscalers, and operators. So a
 //     pod that the policy hold selects stays held, and no failover comes before an eviction.
 //

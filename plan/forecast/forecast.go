@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/timeline"
@@ -136,6 +137,6 @@ func forecastOf(o *play.Outcome) *Forecast {
 	return &Forecast{
 		Workload: o.Ref, Lowest: o.Lowest, Highest: o.Highest, Duration: o.Duration, End: o.End, Assumptions: o.Assumptions,
 		timeline: o.Timeline, nodes: o.ChosenNodes, isCutOff: o.IsCutOff, isNew: o.Before() == nil,
-		hasAssumedTimes: o.HasNewPods && !slices.ContainsFunc(o.Pods(), func(pod *corev1.Pod) bool { return !world.IsInvented(pod) }),
+		hasAssumedTimes: o.HasNewPods && !slices.ContainsFunc(o.Pods(), func(pod *corev1.Pod) bool { return !objects.IsInvented(pod) }),
 	}
 }

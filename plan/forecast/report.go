@@ -12,7 +12,8 @@ import (
 
 // Report is what happens if a whole change is applied.
 type Report struct {
-	// AppliedWith is the tool that was assumed: see [Change].
+	// AppliedWith is the tool that was assumed, without its version and options: "kubectl",
+	// "server-side", "helm", "argocd" or "flux".
 	AppliedWith string
 	// Findings are sorted by their severity, the worst first.
 	Findings []Finding
@@ -23,6 +24,7 @@ type Report struct {
 	// NotChecked says what the report could not check, and what it assumes instead.
 	NotChecked []string
 
+	tool      string           // in a sentence
 	services  []check.Followed // whose endpoints change
 	unchecked []plan.Ref       // the changed objects that no check has looked at
 }

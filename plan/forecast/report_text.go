@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubeplan/kubeplan/internal/input/release"
+	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
 )
@@ -148,6 +149,9 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 	switch r.Worst() {
 	case Refusal:
 		verdict = "Refused: the API server would refuse " + text.Count(r.count(Refusal), "object")
+		if slices.ContainsFunc(r.Findings, isRefusedByTool) {
+			verdict = "Refused: " + text.Count(r.count(Refusal), "object") + " cannot be applied"
+		}
 	case Failure:
 		verdict = "Failed: the change would cause " + text.Count(r.count(Failure), "failure")
 	case Warning:
@@ -164,7 +168,7 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 	}
 	if r.AppliedWith != "" {
 		tool, _ := release.Parse(r.AppliedWith) // a caller may have set any name
-		verdict += fmt.Sprintf(" (forecast for %s)", tool.Title)
+		verdict += fmt.Sprintf(" (forecast for %s)", cmp.Or(r.tool, tool.Title))
 	}
 	return words.OneLine(verdict)
 }
@@ -172,6 +176,10 @@ func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 // isCutOff reports whether the end of some rollout is not known.
 func (r *Report) isCutOff() bool {
 	return slices.ContainsFunc(r.Forecasts, func(f *Forecast) bool { return f.isCutOff })
+}
+
+func isRefusedByTool(f Finding) bool {
+	return f.Severity == Refusal && (f.Reason == reasons.RefusedByTool || f.Reason == reasons.ObjectExists)
 }
 
 // headline is the verdict without the downtime that every update has.

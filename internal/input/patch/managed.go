@@ -3,6 +3,7 @@ package patch
 import (
 	"encoding/json"
 	"errors"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,25 +15,128 @@ import (
 
 // WithoutDropped returns a stored object without the fields that a field manager owns and that its
 // new manifest lacks. As in a server-side apply, a field stays if another manager owns it too.
-func WithoutDropped(stored plan.Object, manager metav1.ManagedFieldsEntry, manifest []byte) (plan.Object, error) {
-	data, err := json.Marshal(stored)
-	if err != nil {
+func WithoutDropped(stored plan.Object, isOwn func(metav1.ManagedFieldsEntry) bool, manifest []byte, isServerSide bool) (plan.Object, error) {
+	current, err := asJSON(stored)
+	var applied map[string]any
+	if err := errors.Join(err, json.Unmarshal(manifest, &applied)); err != nil {
 		return nil, err
 	}
-	var current, applied map[string]any
-	if err := errors.Join(json.Unmarshal(data, &current), json.Unmarshal(manifest, &applied)); err != nil {
-		return nil, err
-	}
-	var others []fieldSet
+	var own, others []fieldSet
 	for _, entry := range stored.GetManagedFields() {
-		if entry.Manager != manager.Manager || entry.Operation != manager.Operation || entry.Subresource != manager.Subresource {
+		if isOwn(entry) {
+			own = append(own, fieldsOf(entry))
+		} else {
 			others = append(others, fieldsOf(entry))
 		}
 	}
-	if data, err = json.Marshal(drop(current, applied, fieldsOf(manager), others)); err != nil {
+	for _, owned := range own {
+		current = drop(current, applied, owned, others)
+		dropAtomic(current, applied, owned)
+	}
+	for _, owned := range others {
+		if isServerSide {
+			dropAtomic(current, applied, owned)
+		}
+	}
+	data, err := json.Marshal(current)
+	if err != nil {
 		return nil, err
 	}
 	return plan.Decode(data)
+}
+
+// asJSON returns a value as maps, lists, strings and float64.
+func asJSON(value any) (plain any, err error) {
+	data, err := json.Marshal(value)
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(data, &plain)
+	return plain, err
+}
+
+// Owns reports whether a manager owns a field, or something below it.
+func Owns(manager metav1.ManagedFieldsEntry, path ...string) bool {
+	sets := []fieldSet{fieldsOf(manager)}
+	for _, name := range path {
+		sets = below("f:"+name, sets...)
+	}
+	return len(sets) > 0
+}
+
+// Conflict is a field that a server-side apply would change, and the other manager that owns it.
+type Conflict struct{ Path, Manager string }
+
+// Conflicts returns the conflicts of a manifest with a stored object. A field is excused if the last
+// argument has its stored value.
+func Conflicts(stored plan.Object, isOwn func(metav1.ManagedFieldsEntry) bool, manifest, excused map[string]any) (found []Conflict) {
+	current, _ := asJSON(stored) // both were read from JSON
+	applied, _ := asJSON(manifest)
+	for _, entry := range stored.GetManagedFields() {
+		if !isOwn(entry) && entry.Subresource != "status" {
+			for _, path := range changed("", fieldsOf(entry), current, applied, excused) {
+				found = append(found, Conflict{path, entry.Manager})
+			}
+		}
+	}
+	return found
+}
+
+// changed returns the paths of the owned values that a manifest changes.
+func changed(path string, owned fieldSet, current, applied, excused any) (paths []string) {
+	if applied == nil || current == nil {
+		return nil
+	}
+	if len(owned) == 0 { // a value that is owned as a whole
+		_, isMap := applied.(map[string]any)
+		if reflect.DeepEqual(current, applied) || reflect.DeepEqual(current, excused) || isMap && !isAtomic(path) {
+			return nil
+		}
+		return []string{path}
+	}
+	for _, key := range slices.Sorted(maps.Keys(owned)) {
+		inner, _ := owned[key].(map[string]any)
+		step := "[" + strings.Trim(key[min(2, len(key)):], "{}") + "]"
+		if name, isField := strings.CutPrefix(key, "f:"); isField {
+			step = "." + name
+		}
+		paths = append(paths, changed(path+step, inner, child(current, key), child(applied, key), child(excused, key))...)
+	}
+	return paths
+}
+
+// isAtomic reports whether the API merges a map only as a whole. A manager also owns another map as
+// a whole if it has set that map to {}, and that is no conflict.
+func isAtomic(path string) bool {
+	return strings.HasSuffix(strings.ToLower(path), "selector") || strings.HasSuffix(path, "Ref")
+}
+
+// dropAtomic removes the maps that a manifest replaces as a whole.
+func dropAtomic(current, applied any, owned fieldSet) {
+	for key := range owned {
+		inner, _ := owned[key].(map[string]any)
+		fields, _ := current.(map[string]any)
+		switch name, isField := strings.CutPrefix(key, "f:"); {
+		case child(applied, key) == nil:
+		case isField && len(inner) == 0 && isAtomic(name):
+			delete(fields, name)
+		default:
+			dropAtomic(child(current, key), child(applied, key), inner)
+		}
+	}
+}
+
+// child returns the field or the item that a key of a fieldSet names, or nil.
+func child(value any, key string) any {
+	if name, isField := strings.CutPrefix(key, "f:"); isField {
+		fields, _ := value.(map[string]any)
+		return fields[name]
+	}
+	items, _ := value.([]any)
+	if at := indexOf(items, key); at >= 0 {
+		return items[at]
+	}
+	return nil
 }
 
 // fieldSet is a tree of fields in the format FieldsV1. A key "f:NAME" is a field, "k:{...}" is the

@@ -1,15 +1,20 @@
 package release
 
 import (
+	"slices"
 	"strconv"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
+// No test runs Argo CD. This file follows the source of its version 3.6.
+
 const (
-	argoHook    = "argocd.argoproj.io/hook"
-	argoWave    = "argocd.argoproj.io/sync-wave"
-	argoOptions = "argocd.argoproj.io/sync-options"
+	argoHook     = "argocd.argoproj.io/hook"
+	argoDelete   = "argocd.argoproj.io/hook-delete-policy"
+	argoWave     = "argocd.argoproj.io/sync-wave"
+	argoOptions  = "argocd.argoproj.io/sync-options"
+	argoTracking = "argocd.argoproj.io/tracking-id"
 )
 
 type argoCD struct{}
@@ -20,27 +25,76 @@ func (argoCD) IsHook(obj metav1.Object) bool {
 	return annotations[argoHook] != "" || annotations[helmHook] != "" && annotations[helmHook] != "crd-install"
 }
 
-// isKept ignores the resource policy of Helm, which counts only when an application is deleted.
-func (argoCD) isKept(obj metav1.Object) bool {
-	return lists(obj, argoOptions, "Prune=false", "Prune=confirm")
+func (argoCD) outlives(hook metav1.Object) bool {
+	isBefore, isDuring, isAfter := argoPhases(hook)
+	return (isBefore || isDuring || isAfter) && !hasAny(argoPolicies(hook), "HookSucceeded", "hook-succeeded")
 }
 
-func (argoCD) configure(s *Step, _ bool) {
-	m := s.Manifest
-	if m.GetAnnotations()[argoHook] != "" { // then the hook annotation of Helm does not count
-		s.Phase = s.phaseOf(lists(m, argoHook, "PreSync"), lists(m, argoHook, "Sync"), lists(m, argoHook, "PostSync"))
-	} else { // Argo CD cannot tell an installation from an upgrade
-		s.Phase = s.phaseOf(lists(m, helmHook, "pre-install", "pre-upgrade"), false, lists(m, helmHook, "post-install", "post-upgrade"))
+// configure leaves IsTemporary false: Argo CD deletes hooks only at the end of the whole sync.
+func (argoCD) configure(s *Step, _ *Release) {
+	s.setPhase(argoPhases(s.Manifest))
+	s.wave = argoWaveOf(s.Manifest)
+	policies := argoPolicies(s.Manifest)
+	s.IsRecreated = s.IsHook && (hasAny(policies, "BeforeHookCreation", "before-hook-creation") ||
+		!hasAny(policies, "HookSucceeded", "HookFailed", "hook-succeeded", "hook-failed"))
+
+	own := listed(s.Manifest, argoOptions)
+	all := own
+	if s.Live != nil { // these two options also count on the live object
+		all = slices.Concat(own, listed(s.Live, argoOptions))
 	}
-	var err error
-	if s.weight, err = strconv.Atoi(m.GetAnnotations()[argoWave]); err != nil {
-		s.weight, _ = strconv.Atoi(m.GetAnnotations()[helmWeight])
+	s.isReplaced, s.IsForced = hasAny(all, "Replace=true"), hasAny(all, "Force=true")
+	switch {
+	case s.isReplaced || hasAny(own, "ServerSideApply=false"):
+		s.Manager = ""
+	case hasAny(own, "ServerSideApply=true"):
+		s.Manager = s.Tool.manager
 	}
-	// IsTemporary stays false: Argo CD deletes succeeded hooks only at the end of the whole sync.
-	s.isReplaced = lists(m, argoOptions, "Replace=true")
-	s.IsForced = lists(m, argoOptions, "Force=true")
-	if lists(m, argoOptions, "ServerSideApply=true") {
-		s.Manager = "argocd-controller"
+	switch {
+	case s.isReplaced && (isDefinition(s.Ref) || s.Ref.Kind == "Namespace"): // it spares their content
+		s.IsForced = false
+	case s.isReplaced && s.IsForced:
+		s.IsRecreated = true
+	case s.IsForced && s.Manager != "":
+		s.Objection = "Argo CD cannot use Force=true with a server-side apply. Add Replace=true, or remove one of the options"
 	}
-	s.ForcesConflicts = true
+	if s.Ref.Name == "" && !s.IsHook && !s.isReplaced {
+		s.Objection = "Argo CD can use generateName only in a hook. Give the object a name"
+	}
+}
+
+// prunes ignores the resource policy of Helm, which counts only when an application is deleted.
+// Argo CD does not mark a CustomResourceDefinition as its own.
+func (argoCD) prunes(dropped *Step, current metav1.Object) bool {
+	options := listed(current, argoOptions)
+	dropped.wave = argoWaveOf(current)
+	dropped.isLast = hasAny(options, "PruneLast=true")
+	dropped.NeedsConfirmation = hasAny(options, "Prune=confirm")
+	return !hasAny(options, "Prune=false") && !isDefinition(dropped.Ref)
+}
+
+func (argoCD) takesOver(_ *Step, entry metav1.ManagedFieldsEntry) bool {
+	return isClientSideApply(entry)
+}
+
+// argoPhases reads the hook annotation of Helm only if there is none of Argo CD. Argo CD cannot tell
+// an installation from an upgrade.
+func argoPhases(obj metav1.Object) (isBefore, isDuring, isAfter bool) {
+	if phases := listed(obj, argoHook); len(phases) > 0 {
+		return hasAny(phases, "PreSync"), hasAny(phases, "Sync"), hasAny(phases, "PostSync")
+	}
+	events := listed(obj, helmHook)
+	return hasAny(events, "pre-install", "pre-upgrade"), false, hasAny(events, "post-install", "post-upgrade")
+}
+
+func argoPolicies(hook metav1.Object) []string {
+	return slices.Concat(listed(hook, argoDelete), listed(hook, helmDelete))
+}
+
+func argoWaveOf(obj metav1.Object) int {
+	wave, err := strconv.Atoi(obj.GetAnnotations()[argoWave])
+	if err != nil {
+		wave, _ = strconv.Atoi(obj.GetAnnotations()[helmWeight])
+	}
+	return wave
 }

@@ -9,57 +9,69 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// managers are the tools behind the field managers of metadata.managedFields. The helm-controller
-// of Flux runs Helm.
-var managers = map[string]Family{
-	"helm": Helm, "helm-controller": Helm, "argocd-controller": ArgoCD, "argocd-application-controller": ArgoCD,
-	"kustomize-controller": Flux, "kubectl": ServerSide, "kubectl-client-side-apply": Kubectl,
+// managers are the names of the tools behind the field managers of metadata.managedFields.
+var managers = map[string]string{
+	"kubectl-client-side-apply":     "kubectl",
+	"kubectl":                       "server-side",
+	"helm":                          "helm",
+	"helm-controller":               "helm-controller",
+	"argocd-controller":             "argocd",
+	"argocd-application-controller": "argocd",
+	"kustomize-controller":          "flux",
 }
 
-// managerOf returns the tool that has applied an object, and its entry in managedFields.
-func managerOf(live plan.Object, want Family) (Family, *metav1.ManagedFieldsEntry) {
+// managerOf returns the tool that has last applied an object, and its entry in managedFields. It
+// looks only for one family, unless that is empty.
+func managerOf(live plan.Object, want Family) (name string, newest *metav1.ManagedFieldsEntry) {
 	if live == nil {
 		return "", nil
 	}
-	var newest *metav1.ManagedFieldsEntry
 	for _, entry := range live.GetManagedFields() {
-		tool := managers[entry.Manager]
+		tool, err := Parse(managers[entry.Manager])
 		// "kubectl scale" also writes as "kubectl".
-		isApplier := tool != "" && entry.Subresource == "" && (tool != ServerSide || entry.Operation == metav1.ManagedFieldsOperationApply)
-		if isApplier && (want == "" || tool == want) && (newest == nil || newest.Time.Before(entry.Time)) {
-			newest = &entry
+		isApplier := err == nil && entry.Subresource == "" && (tool.Family != ServerSide || isApply(entry))
+		if isApplier && (want == "" || tool.Family == want) && (newest == nil || newest.Time.Before(entry.Time)) {
+			name, newest = tool.Name, &entry
 		}
 	}
-	if newest == nil {
-		return "", nil
-	}
-	return managers[newest.Manager], newest
+	return name, newest
 }
 
-// detect returns the tool that most live objects were applied with. Otherwise the manifests decide.
-// A chart that Argo CD or Flux applies still has the labels of Helm, so those count last.
-func detect(steps []*Step) Family {
-	votes := map[Family]int{}
+func isApply(entry metav1.ManagedFieldsEntry) bool {
+	return entry.Operation == metav1.ManagedFieldsOperationApply
+}
+
+// appliedWith returns the tool that most live objects were applied with, or "".
+func appliedWith(steps []*Step, want Family) (name string) {
+	votes := map[string]int{}
 	for _, step := range steps {
-		if tool, _ := managerOf(step.Live, ""); tool != "" {
-			votes[tool]++
+		tool, _ := managerOf(step.Live, want)
+		votes[tool]++
+	}
+	most := 0
+	for _, tool := range tools {
+		if votes[tool.Name] > most {
+			name, most = tool.Name, votes[tool.Name]
 		}
 	}
-	if len(votes) > 0 {
-		return slices.MaxFunc(families, func(a, b Family) int { return votes[a] - votes[b] })
-	}
+	return name
+}
+
+// suggestedBy returns the tool that labels and annotations suggest.
+func suggestedBy(steps []*Step) Family {
 	hasSign := func(isSign func(metav1.Object) bool) bool {
 		return slices.ContainsFunc(steps, func(s *Step) bool { return isSign(s.Manifest) || s.Live != nil && isSign(s.Live) })
 	}
-	// Many charts have annotations for Argo CD beside those for Helm, for the users of both.
+	// A chart that Argo CD or Flux applies still has the labels of Helm. And many charts have
+	// annotations for those two, for the users of all.
 	isChart := hasSign(hasHelmSign)
 	switch {
-	case hasSign(func(obj metav1.Object) bool { return hasKey(obj, fluxPrefix) }):
+	case hasSign(func(obj metav1.Object) bool { return hasKey(obj, fluxName) || !isChart && hasKey(obj, fluxPrefix) }):
 		return Flux
 	case hasSign(func(obj metav1.Object) bool {
 		annotations := obj.GetAnnotations()
 		isOnlyForArgo := annotations[argoHook] != "" && annotations[helmHook] == ""
-		return isOnlyForArgo || hasKey(obj, "argocd.argoproj.io/tracking-id") || !isChart && hasKey(obj, "argocd.argoproj.io/")
+		return isOnlyForArgo || hasKey(obj, argoTracking) || !isChart && hasKey(obj, "argocd.argoproj.io/")
 	}):
 		return ArgoCD
 	case isChart:
@@ -68,9 +80,23 @@ func detect(steps []*Step) Family {
 	return Kubectl
 }
 
+// installedWith returns where the live objects of a release were merged.
+func (r *Release) installedWith() merge {
+	found := unknown
+	for _, step := range r.Steps {
+		switch _, entry := managerOf(step.Live, r.Tool.Family); {
+		case entry != nil && isApply(*entry) && !hasAny(listed(step.Live, argoOptions), "ServerSideApply=true"):
+			return onServer
+		case entry != nil:
+			found = onClient
+		}
+	}
+	return found
+}
+
 func hasHelmSign(obj metav1.Object) bool {
 	labels := obj.GetLabels()
-	return hasKey(obj, "helm.sh/") || hasKey(obj, "meta.helm.sh/") || labels["app.kubernetes.io/managed-by"] == "Helm" || labels["heritage"] == "Helm"
+	return hasKey(obj, "helm.sh/") || hasKey(obj, "meta.helm.sh/") || labels[managedBy] == "Helm" || labels["heritage"] == "Helm"
 }
 
 // hasKey reports whether the key of a label or an annotation has a prefix.

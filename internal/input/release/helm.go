@@ -2,6 +2,7 @@ package release
 
 import (
 	"strconv"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -11,21 +12,96 @@ const (
 	helmWeight = "helm.sh/hook-weight"
 	helmDelete = "helm.sh/hook-delete-policy"
 	helmKeep   = "helm.sh/resource-policy"
+
+	managedBy     = "app.kubernetes.io/managed-by"
+	helmName      = "meta.helm.sh/release-name"
+	helmNamespace = "meta.helm.sh/release-namespace"
 )
+
+var helmOrder = strings.Fields(`PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange
+	PodDisruptionBudget ServiceAccount Secret ConfigMap StorageClass PersistentVolume
+	PersistentVolumeClaim CustomResourceDefinition ClusterRole ClusterRoleBinding Role RoleBinding
+	Service DaemonSet Pod ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler
+	StatefulSet Job CronJob IngressClass Ingress APIService`)
 
 type helm struct{}
 
 func (helm) IsHook(obj metav1.Object) bool { return obj.GetAnnotations()[helmHook] != "" }
-func (helm) isKept(obj metav1.Object) bool { return lists(obj, helmKeep, "keep") }
 
-func (helm) configure(s *Step, isInstall bool) {
-	m := s.Manifest
+func (helm) outlives(hook metav1.Object) bool {
+	runs := hasAny(toldHelm(hook, helmHook), "pre-install", "post-install", "pre-upgrade", "post-upgrade")
+	return runs && !hasAny(toldHelm(hook, helmDelete), "hook-succeeded")
+}
+
+func (helm) configure(s *Step, r *Release) {
 	event := "upgrade"
-	if isInstall {
+	if r.isInstall {
 		event = "install"
 	}
-	s.Phase = s.phaseOf(lists(m, helmHook, "pre-"+event), false, lists(m, helmHook, "post-"+event))
-	s.weight, _ = strconv.Atoi(m.GetAnnotations()[helmWeight])
-	s.IsTemporary = s.IsHook && lists(m, helmDelete, "hook-succeeded")
-	s.ForcesConflicts = s.Manager == "helm-controller"
+	events, policies := toldHelm(s.Manifest, helmHook), toldHelm(s.Manifest, helmDelete)
+	s.setPhase(hasAny(events, "pre-"+event), false, hasAny(events, "post-"+event))
+	switch {
+	case s.IsHook:
+		s.wave, _ = strconv.Atoi(s.Manifest.GetAnnotations()[helmWeight])
+		isDeletable := !isDefinition(s.Ref)
+		s.IsRecreated = isDeletable && (len(policies) == 0 || hasAny(policies, "before-hook-creation"))
+		s.IsTemporary = isDeletable && hasAny(policies, "hook-succeeded")
+		s.MustBeNew = !s.IsRecreated && s.Manager == ""
+		s.ForcesConflicts = false
+	case isDefinition(s.Ref) && s.folder == crds:
+		s.comesFirst = true
+		if !r.isInstall || s.Live != nil {
+			s.Phase = Skipped
+		}
+	case isDefinition(s.Ref) && s.folder == "" && r.isInstall: // most charts have them in crds/
+		s.comesFirst = true
+	case s.Tool.refusesForeign:
+		r.checkOwner(s)
+	}
+	switch {
+	case s.Ref.Name != "":
+	case s.Manager != "":
+		s.Objection = "a server-side apply cannot use generateName. Give the object a name"
+	case s.IsRecreated || s.IsTemporary:
+		s.Objection = "Helm cannot delete a hook that has generateName. Give the hook a name"
+	case !s.IsHook:
+		s.Objection = "Helm 3 cannot use generateName outside of a hook. Give the object a name"
+	}
+}
+
+// checkOwner finds an object that exists outside of the release. That includes what a hook has left
+// behind.
+func (r *Release) checkOwner(s *Step) {
+	isOnlyName := s.Live != nil && s.Live.GetUID() == "" && s.Previous == nil
+	if s.Live == nil || isOnlyName || s.Previous != nil && !s.WasHook() {
+		return
+	}
+	owner := stampOf(s.Live, helmNamespace) + "/" + stampOf(s.Live, helmName)
+	own, isOwnKnown := r.stamp(helmNamespace)+"/"+r.stamp(helmName), r.stamp(helmName) != ""
+	switch isMarked := stampOf(s.Live, helmName) != "" && stampOf(s.Live, managedBy) == "Helm"; {
+	case isMarked && owner == own:
+	case isMarked && isOwnKnown && r.knowsPrevious:
+		s.MustBeNew = true
+	case isMarked:
+		s.Doubt = "the object belongs to the release " + owner + ", and Helm refuses to import it into another"
+	case isDefinition(s.Ref) && s.folder != templates: // Helm does not mark those of crds/
+	default: // a dump may have lost the marks of all objects
+		s.MustBeNew = r.knowsPrevious || isOwnKnown || len(s.Live.GetManagedFields()) > 0
+	}
+}
+
+// prunes compares the policy exactly, as an upgrade does.
+func (helm) prunes(dropped *Step, current metav1.Object) bool {
+	return dropped.folder != crds && current.GetAnnotations()[helmKeep] != "keep"
+}
+
+func (helm) takesOver(*Step, metav1.ManagedFieldsEntry) bool { return false }
+
+// toldHelm returns the words of an annotation of a hook. Helm ignores their case.
+func toldHelm(obj metav1.Object, annotation string) []string {
+	words := listed(obj, annotation)
+	for i, word := range words {
+		words[i] = strings.ToLower(word)
+	}
+	return words
 }

@@ -1,13 +1,14 @@
 package release
 
 import (
-	"bytes"
-	"encoding/base64"
 	"encoding/json"
+	"maps"
+	"reflect"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -20,23 +21,75 @@ import (
 // Merged returns the object as the tool leaves it in the cluster: the live object with the fields
 // of the manifest, and without the fields that the manifest has dropped.
 func (s *Step) Merged() (plan.Object, error) {
-	if s.Live == nil || s.IsHook || s.isReplaced {
+	return s.merged(func(entry metav1.ManagedFieldsEntry) bool { return s.isOwn(entry) || s.takesOver(entry) })
+}
+
+// MergedBeforeTakeover returns the object after the first request of a step that [Step.TakesOver].
+func (s *Step) MergedBeforeTakeover() (plan.Object, error) { return s.merged(s.isOwn) }
+
+// Sent returns the manifest as the tool sends it.
+func (s *Step) Sent() *unstructured.Unstructured { return s.converted(s.Manifest) }
+
+// converted passes a manifest through its Go type if the tool does. Then it lacks the unknown
+// fields, and has each struct as {}. So a server-side apply keeps what is in such a struct.
+func (s *Step) converted(written *unstructured.Unstructured) *unstructured.Unstructured {
+	if _, isRemoved := kinds.Removed(written.GetAPIVersion(), written.GetKind()); !s.Tool.DropsUnknownFields || isRemoved {
+		return written
+	}
+	data, _ := encode(written) // it was read from JSON
+	typed, err := plan.Decode(manifest.Marked(data, s.Live))
+	if err != nil {
+		return written // the API server refuses it
+	}
+	converted, err := manifest.Unstructured(typed)
+	if err != nil {
+		return written
+	}
+	delete(converted.Object, "status")
+	return converted
+}
+
+// TakesOver reports whether the tool first applies the manifest, then takes over the fields of
+// another manager, and applies it again. A dry run shows only the first request.
+func (s *Step) TakesOver() bool {
+	return s.Live != nil && slices.ContainsFunc(s.Live.GetManagedFields(), s.takesOver)
+}
+
+func (s *Step) takesOver(entry metav1.ManagedFieldsEntry) bool {
+	return s.Manager != "" && entry.Subresource == "" && !s.isOwn(entry) && s.Tool.takesOver(s, entry)
+}
+
+func (s *Step) isOwn(entry metav1.ManagedFieldsEntry) bool {
+	if s.Manager == "" {
+		name, own := managerOf(s.Live, s.Tool.Family)
+		return name != "" && entry.Manager == own.Manager && entry.Operation == own.Operation && entry.Subresource == ""
+	}
+	// When a release switches to a server-side apply, Helm first converts its own entry.
+	isConverted := s.Tool.Family == Helm && s.Tool.merge == onServer
+	return entry.Manager == s.Manager && entry.Subresource == "" && (isApply(entry) || isConverted)
+}
+
+// isClientSideApply reports whether a manager has written an object as "kubectl apply" does.
+func isClientSideApply(entry metav1.ManagedFieldsEntry) bool {
+	return !isApply(entry) && patch.Owns(entry, "metadata", "annotations", corev1.LastAppliedConfigAnnotation)
+}
+
+func (s *Step) merged(isOwn func(metav1.ManagedFieldsEntry) bool) (plan.Object, error) {
+	if s.Live == nil || s.IsRecreated || s.isReplaced {
 		return Decode(s.Manifest)
 	}
-	written, err := encode(s.Manifest)
+	written, err := encode(s.Sent())
 	if err != nil {
 		return nil, err
 	}
-	live, last := s.Live, []byte(nil)
-	_, entry := managerOf(live, s.Tool.Family)
-	lastApplied := live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
-	switch {
-	case entry != nil && (s.Manager != "" || s.Previous == nil && lastApplied == ""):
-		live, err = patch.WithoutDropped(live, *entry, written)
-	case lastApplied != "" && s.Tool.Family != Helm: // Helm does not read the annotation
-		last = []byte(lastApplied)
+	live, last := s.liveWithDefaults(), []byte(nil)
+	switch hasManagers := len(live.GetManagedFields()) > 0; {
+	case hasManagers && (s.Manager != "" || s.Previous == nil && s.lastApplied() == ""):
+		live, err = patch.WithoutDropped(live, isOwn, written, s.Manager != "")
+	case s.lastApplied() != "":
+		last = []byte(s.lastApplied())
 	case s.Previous != nil:
-		last, err = encode(s.Previous)
+		last, err = encode(s.converted(s.Previous))
 	}
 	if err != nil {
 		return nil, err
@@ -50,97 +103,91 @@ func (s *Step) Merged() (plan.Object, error) {
 		return nil, err
 	}
 	obj.SetNamespace(s.Live.GetNamespace())
-	if d, ok := obj.(*appsv1.Deployment); ok && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.keepsRollingUpdate(entry) {
+	if d, ok := obj.(*appsv1.Deployment); ok && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.keepsRollingUpdate(isOwn) {
 		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{}
 	}
 	return obj, nil
 }
 
+// liveWithDefaults gives a StatefulSet of a base the default that each merge keeps, if the API
+// server refuses the new strategy beside it.
+func (s *Step) liveWithDefaults() plan.Object {
+	set, isSet := s.Live.(*appsv1.StatefulSet)
+	next, _, _ := unstructured.NestedString(s.Manifest.Object, "spec", "updateStrategy", "type")
+	if !isSet || set.Spec.UpdateStrategy != (appsv1.StatefulSetUpdateStrategy{}) || next != "OnDelete" {
+		return s.Live
+	}
+	set = set.DeepCopy()
+	set.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{Partition: new(int32(0))}
+	return set
+}
+
+// lastApplied returns the manifest that kubectl has noted in the live object. Helm does not read it.
+func (s *Step) lastApplied() string {
+	if s.Tool.Family == Helm {
+		return ""
+	}
+	return s.Live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
+}
+
 // keepsRollingUpdate reports whether a server-side apply leaves the defaults of a rolling update in
-// a Deployment, since no manager owns them. Then the API server refuses the strategy Recreate.
-func (s *Step) keepsRollingUpdate(manager *metav1.ManagedFieldsEntry) bool {
+// a Deployment, since the tool does not own them. Then the API server refuses the strategy Recreate.
+func (s *Step) keepsRollingUpdate(isOwn func(metav1.ManagedFieldsEntry) bool) bool {
+	path := []string{"spec", "strategy", "rollingUpdate"}
 	names := func(manifest *unstructured.Unstructured) bool {
-		_, isNamed, _ := unstructured.NestedFieldNoCopy(manifest.Object, "spec", "strategy", "rollingUpdate")
+		_, isNamed, _ := unstructured.NestedFieldNoCopy(manifest.Object, path...)
 		return isNamed
 	}
 	live, _ := s.Live.(*appsv1.Deployment)
 	switch {
 	case s.Manager == "" || live == nil || live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || names(s.Manifest):
 		return false
-	case manager != nil:
-		fields, _ := json.Marshal(manager.FieldsV1)
-		return !bytes.Contains(fields, []byte(`"f:rollingUpdate"`))
+	case len(live.ManagedFields) > 0:
+		return !slices.ContainsFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return isOwn(e) && patch.Owns(e, path...) })
 	}
 	return s.Previous != nil && !names(s.Previous)
+}
+
+// Conflicts returns the fields of other managers that a server-side apply may not change. kubectl
+// may change what a client-side apply has set.
+func (s *Step) Conflicts() []patch.Conflict {
+	if s.Manager == "" || s.ForcesConflicts || s.Live == nil || s.IsRecreated {
+		return nil
+	}
+	var excused map[string]any
+	_ = json.Unmarshal([]byte(s.lastApplied()), &excused) // it may be missing
+	return patch.Conflicts(s.Live, s.isOwn, s.Manifest.Object, excused)
 }
 
 // KnowsDroppedFields reports whether [Step.Merged] knows all fields that the tool removes.
 // managedFields do not show the fields of a client-side merge that somebody has changed since.
 func (s *Step) KnowsDroppedFields() bool {
-	if s.Live == nil || s.IsHook || s.Previous != nil || s.Tool.Family == Kubectl {
+	if s.Live == nil || s.IsRecreated || s.Previous != nil || s.Tool.Family == Kubectl {
 		return true
 	}
-	_, entry := managerOf(s.Live, s.Tool.Family)
-	return entry != nil && s.Manager != "" || s.Tool.Family != Helm && s.Live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
+	return len(s.Live.GetManagedFields()) > 0 && s.Manager != "" || s.lastApplied() != ""
 }
 
 // UsesKubectlApply reports whether the tool writes the object as a client-side "kubectl apply"
 // does.
 func (s *Step) UsesKubectlApply() bool {
-	return (s.Tool.Family == Kubectl || s.Tool.Family == ArgoCD) && s.Manager == "" && !s.isReplaced
+	return s.Tool.Family != Helm && s.Manager == "" && !s.isReplaced
 }
 
-// IsTooLong reports whether a manifest does not fit into the annotation in which a client-side
-// "kubectl apply" keeps it.
-func IsTooLong(manifest *unstructured.Unstructured) bool {
-	data, _ := json.Marshal(manifest.Object) // it was read from JSON
-	return len(data) > apivalidation.TotalAnnotationSizeLimitB
-}
-
-// Decode returns a manifest as its Go type, if [plan.Decode] knows one. An API version that
-// Kubernetes has removed is read as its successor.
-func Decode(obj plan.Object) (plan.Object, error) {
-	written, err := manifest.Unstructured(obj)
-	if err != nil {
-		return nil, err
+// ChangesContent reports whether a step changes more than metadata, where charts write their
+// version.
+func (s *Step) ChangesContent() bool {
+	content := func(obj *unstructured.Unstructured) map[string]any {
+		fields := maps.Clone(obj.Object)
+		delete(fields, "metadata")
+		return fields
 	}
-	data, err := encode(written)
-	if err != nil {
-		return nil, err
+	if s.Previous != nil {
+		return !reflect.DeepEqual(content(s.Previous), content(s.Manifest))
 	}
-	return plan.Decode(manifest.Marked(data, nil))
-}
-
-// encode returns a manifest as the API server reads it. A Secret stores its stringData as data. The
-// server ignores a status, and the metadata that it sets by itself.
-func encode(manifest *unstructured.Unstructured) ([]byte, error) {
-	m := manifest.DeepCopy()
-	if m.GetKind() != "Node" {
-		delete(m.Object, "status")
+	if s.Live == nil {
+		return true
 	}
-	for _, field := range []string{"uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"} {
-		unstructured.RemoveNestedField(m.Object, "metadata", field)
-	}
-	if removal, isRemoved := kinds.Removed(m.GetAPIVersion(), m.GetKind()); isRemoved && removal.Successor != "" {
-		kinds.Stabilize(m.Object)
-		m.SetAPIVersion(removal.Successor)
-		labels, hasLabels, _ := unstructured.NestedMap(m.Object, "spec", "template", "metadata", "labels")
-		if _, hasSelector, _ := unstructured.NestedMap(m.Object, "spec", "selector"); hasLabels && !hasSelector {
-			_ = unstructured.SetNestedMap(m.Object, labels, "spec", "selector", "matchLabels") // the default of the beta versions
-		}
-	}
-	if values, ok := m.Object["stringData"].(map[string]any); ok && m.GetAPIVersion() == "v1" {
-		data, _ := m.Object["data"].(map[string]any)
-		if data == nil {
-			data = map[string]any{}
-		}
-		for key, value := range values {
-			if text, isText := value.(string); isText || value == nil {
-				data[key] = base64.StdEncoding.EncodeToString([]byte(text))
-				delete(values, key)
-			}
-		}
-		m.Object["data"] = data
-	}
-	return json.Marshal(m.Object)
+	live, err := manifest.Unstructured(s.Live) // it has defaults too
+	return err != nil || !equality.Semantic.DeepDerivative(content(s.Manifest), content(live))
 }

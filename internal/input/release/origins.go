@@ -1,6 +1,7 @@
 package release
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -18,7 +19,8 @@ type Origin struct {
 
 var lineNumber = regexp.MustCompile(`line \d+: `)
 
-// Origins returns the origins of manifests. All items have their namespaces.
+// Origins returns the origins of manifests, and of those that only the last release has. All items
+// have their namespaces.
 func Origins(items, previous []manifest.Item) map[plan.Ref]Origin {
 	hasRepeated := map[plan.Ref]bool{}
 	for _, item := range previous {
@@ -33,7 +35,42 @@ func Origins(items, previous []manifest.Item) map[plan.Ref]Origin {
 		if item.Template != "" { // the lines are those of the rendered file, which a reviewer does not have
 			origin.Place, origin.RepeatedKeys = item.Template, lineNumber.ReplaceAllString(origin.RepeatedKeys, "")
 		}
-		origins[plan.Ref{APIVersion: item.Ref.APIVersion, Kind: item.Ref.Kind, Namespace: item.Ref.Namespace, Name: item.Ref.Name}] = origin
+		origins[withoutUID(item.Ref)] = origin
+	}
+	isPlaced := map[plan.Ref]bool{}
+	for _, item := range items {
+		isPlaced[Key(item.Ref)] = true
+	}
+	for _, item := range previous {
+		if !isPlaced[Key(item.Ref)] {
+			origins[withoutUID(item.Ref)] = Origin{Place: cmp.Or(item.Template, item.Where)}
+		}
 	}
 	return origins
+}
+
+func withoutUID(ref plan.Ref) plan.Ref {
+	ref.UID = ""
+	return ref
+}
+
+// folder is where a chart has an object. It is empty if that is not known.
+type folder string
+
+const templates, crds folder = "templates/", "crds/"
+
+// noteFolders reads the comments of "helm template". Each object of a template has one, but only
+// the first object of a file in crds/.
+func noteFolders(steps []*Step, origins map[plan.Ref]Origin) {
+	isRendered := false
+	for _, step := range steps {
+		if strings.Contains(origins[step.Ref].Place, "/"+string(templates)) {
+			step.folder, isRendered = templates, true
+		}
+	}
+	for _, step := range steps {
+		if isRendered && step.folder == "" && isDefinition(step.Ref) {
+			step.folder = crds
+		}
+	}
 }

@@ -1,5 +1,7 @@
 // Package release says what kubectl, Helm, Argo CD and Flux do with a set of manifests: which
 // objects they write, in which order and with which fields, and which objects they delete.
+//
+// tools.go has a row for each tool. Each family of tools has a file that reads its annotations.
 package release
 
 import (
@@ -13,19 +15,41 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
-// Phase is when an object is written.
-type Phase int
+// Input is a set of manifests, and what is known about the cluster.
+type Input struct {
+	// ApplyWith names the tool: see [Parse]. If it is empty, clear signs choose the tool.
+	ApplyWith string
+	Manifests []plan.Object
+	// Previous are the manifests of the last release, or nil if they are not known.
+	Previous []plan.Object
+	Origins  map[plan.Ref]Origin
+	// Find returns a live object, or nil.
+	Find func(plan.Ref) plan.Object
+}
 
-const (
-	PreHook Phase = iota
-	Main
-	PostHook
-	Skipped // a hook of another event, or an object that the tool is told to leave alone
-)
+// Release is a set of manifests, and what a tool does with them.
+type Release struct {
+	Tool Tool
+	// IsCertain says that the user has named the tool, or that it has written the live objects.
+	IsCertain bool
+	Steps     []*Step // in the order of the manifests
+	// Dropped are the objects of the last release that the tool deletes. Their manifests are those
+	// of the last release.
+	Dropped []*Step
+	// Gone are hooks that only seem to exist: a base has all objects of its manifests.
+	Gone []plan.Ref
+
+	input         Input
+	knowsPrevious bool
+	isInstall     bool
+	isAssumed     bool  // the live objects are only those of the last release
+	merge         merge // it may be unknown
+}
 
 // Step is one object of a release.
 type Step struct {
@@ -34,130 +58,182 @@ type Step struct {
 	Previous *unstructured.Unstructured // the manifest of the last release, or nil
 	Live     plan.Object                // the object in the cluster, or nil
 
-	Tool   Tool
+	Tool   *Tool
 	Phase  Phase
-	IsHook bool // the tool deletes the live object, and creates a new one
+	IsHook bool
+	// IsRecreated says that the tool deletes the live object, and creates a new one.
+	IsRecreated bool
+	// IsForced says that it does so if the API server finds the update invalid.
+	IsForced bool
 	// IsTemporary says that the tool deletes a hook when all hooks of its phase have succeeded.
 	IsTemporary bool
-	// IsForced says that the tool deletes and creates the object if an immutable field changes.
-	IsForced bool
+	// MustBeNew says that the tool fails if the object exists.
+	MustBeNew bool
+	// Objection says why the tool cannot write the manifest in any cluster.
+	Objection string
+	// Doubt says under which condition the tool fails, if the input does not show whether it holds.
+	Doubt string
+	// IsEncrypted says that the values of the manifest stand in for those that SOPS has encrypted.
+	IsEncrypted bool
+	// NeedsConfirmation says that the tool waits for a person before it deletes a dropped object.
+	NeedsConfirmation bool
 
 	// Manager is the field manager of a server-side apply. It is empty if the client merges.
 	Manager string
 	// ForcesConflicts says that a server-side apply takes over the fields of other managers.
 	ForcesConflicts bool
 
-	runsAgain  bool // a hook of both phases
-	weight     int  // orders the hooks of a phase
+	place
+	folder     folder
 	isReplaced bool // the manifest replaces the live object, without a merge
 }
 
-// Release is a set of manifests, and what a tool does with them.
-type Release struct {
-	Tool  Tool
-	Steps []*Step // in the order of the manifests
-	// Dropped are the objects of the last release that the manifests no longer contain, and that a
-	// tool which prunes deletes. Kept are those that an annotation protects.
-	Dropped, Kept []*unstructured.Unstructured
+// Of returns what a tool does with a set of manifests.
+func Of(in Input) (*Release, error) { return of(in, unknown) }
+
+// OnServer returns the release as a server-side apply would write it, if nothing shows where the
+// tool merges. The release itself then assumes the client. Otherwise OnServer returns nil.
+func (r *Release) OnServer() *Release {
+	if r.merge != unknown {
+		return nil
+	}
+	other, _ := of(r.input, onServer) // it has accepted the input before
+	return other
 }
 
-// Of returns what a tool does. If the tool is empty, clear signs choose it. Previous are the
-// manifests of the last release, if they are known. find returns a live object, or nil.
-func Of(toolName string, objects, previousObjects []plan.Object, find func(plan.Ref) plan.Object) (*Release, error) {
-	manifests, err := asWritten(objects)
-	previous, errPrevious := asWritten(previousObjects)
+func of(in Input, assumed merge) (*Release, error) {
+	steps, err := stepsOf(in, in.Manifests)
+	previous, errPrevious := stepsOf(in, in.Previous)
 	if err := errors.Join(err, errPrevious); err != nil {
 		return nil, err
 	}
+	r := &Release{Steps: steps, input: in, knowsPrevious: in.Previous != nil}
+	if err := r.chooseTool(assumed); err != nil {
+		return nil, fmt.Errorf("unknown tool %q: %w", in.ApplyWith, err)
+	}
+	r.isInstall = len(previous) == 0 && !slices.ContainsFunc(steps, belongsToRelease)
+	r.isAssumed = !slices.ContainsFunc(slices.Concat(steps, previous), isObserved)
 	last := map[plan.Ref]*unstructured.Unstructured{}
-	for _, manifest := range previous {
-		last[Key(plan.RefTo(manifest))] = manifest
+	for _, old := range previous {
+		last[Key(old.Ref)] = old.Manifest
 	}
-	r := &Release{}
-	for _, manifest := range manifests {
-		step := &Step{Ref: plan.RefTo(manifest), Manifest: manifest, Phase: Main}
-		if step.Ref.UID = ""; step.Ref.Name != "" { // with generateName, each object is new
-			step.Previous, step.Live = last[Key(step.Ref)], find(step.Ref)
-		}
-		r.Steps = append(r.Steps, step)
-	}
-	if r.Tool, err = Parse(cmp.Or(toolName, string(detect(r.Steps)))); err != nil {
-		return nil, fmt.Errorf("unknown tool %q: %w", toolName, err)
-	}
-	isInstall := !slices.ContainsFunc(previous, func(m *unstructured.Unstructured) bool { return !r.Tool.IsHook(m) }) &&
-		!slices.ContainsFunc(r.Steps, belongsToRelease)
-	stays := map[plan.Ref]bool{}
-	for _, step := range r.Steps {
-		step.configure(r.Tool, isInstall)
-		// Helm does not count hooks as part of a release. So it deletes an object that becomes a
-		// hook.
-		stays[Key(step.Ref)] = stays[Key(step.Ref)] || r.Tool.Family != Helm || !step.IsHook
-	}
-	if at := slices.IndexFunc(r.Steps, func(s *Step) bool { return s.Manager != "" }); r.Tool.Family == Helm && at >= 0 {
-		for _, step := range r.Steps { // Helm applies a release as it has installed it
-			if step.Live == nil {
-				step.Manager, step.ForcesConflicts = r.Steps[at].Manager, r.Steps[at].ForcesConflicts
-			}
+	for _, step := range steps {
+		if step.Ref.Name != "" { // with generateName, each object is new
+			step.Previous = last[Key(step.Ref)]
 		}
 	}
-	for _, manifest := range previous {
-		switch live := find(plan.RefTo(manifest)); {
-		case stays[Key(plan.RefTo(manifest))] || manifest.GetName() == "" || r.Tool.IsHook(manifest):
-		case r.Tool.isKept(manifest) || live != nil && r.Tool.isKept(live):
-			r.Kept = append(r.Kept, manifest)
-		default:
-			r.Dropped = append(r.Dropped, manifest)
-		}
+	for _, step := range steps {
+		r.configure(step)
 	}
+	r.drop(previous)
 	return r, nil
 }
 
-func asWritten(objects []plan.Object) (manifests []*unstructured.Unstructured, err error) {
-	for _, obj := range objects {
+func stepsOf(in Input, all []plan.Object) (steps []*Step, err error) {
+	for i, obj := range all {
 		written, err := manifest.Unstructured(obj)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", plan.RefTo(obj), err)
 		}
-		manifests = append(manifests, written)
+		step := &Step{Ref: plan.RefTo(written), Phase: Main, place: place{index: i}}
+		step.Manifest, step.IsEncrypted = decrypted(written)
+		if step.Ref.UID = ""; step.Ref.Name != "" {
+			step.Live = in.Find(step.Ref)
+		}
+		steps = append(steps, step)
 	}
-	return manifests, nil
+	noteFolders(steps, in.Origins)
+	return steps, nil
+}
+
+func (r *Release) chooseTool(assumed merge) (err error) {
+	name := cmp.Or(r.input.ApplyWith, appliedWith(r.Steps, ""))
+	r.IsCertain = name != ""
+	if name == string(Helm) { // it stands for all versions
+		name = cmp.Or(appliedWith(r.Steps, Helm), name)
+	}
+	if name == "" {
+		name = string(suggestedBy(r.Steps))
+	}
+	if r.Tool, err = Parse(name); err != nil {
+		return err
+	}
+	if r.merge = r.Tool.merge; r.merge == asInstalled {
+		r.merge = cmp.Or(r.installedWith(), r.Tool.guess, assumed)
+	}
+	return nil
 }
 
 // belongsToRelease reports whether a step shows that the release is installed already. Namespaces
 // and CustomResourceDefinitions are often created ahead, and hooks outlive a release.
 func belongsToRelease(s *Step) bool {
-	return s.Live != nil && !(helm{}).IsHook(s.Manifest) && s.Ref.Kind != "Namespace" && s.Ref.Kind != "CustomResourceDefinition"
+	return s.Live != nil && !(helm{}).IsHook(s.Manifest) && s.Ref.Kind != "Namespace" && !isDefinition(s.Ref)
 }
 
-// In returns the steps of a phase in batches. The tool writes a batch, and waits for its Jobs
-// before it writes the next one.
-func (r *Release) In(phase Phase) (batches [][]*Step) {
-	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(s *Step) bool { return s.Phase != phase && !(s.runsAgain && phase == PostHook) })
-	if phase == Main {
-		return [][]*Step{steps}
-	}
-	slices.SortStableFunc(steps, func(a, b *Step) int {
-		if r.Tool.Family == Helm {
-			return cmp.Or(cmp.Compare(a.weight, b.weight), cmp.Compare(a.Ref.Name, b.Ref.Name), cmp.Compare(a.runs(), b.runs()))
+// configure says what the tool does with an object.
+func (r *Release) configure(s *Step) {
+	s.Tool, s.IsHook = &r.Tool, r.Tool.IsHook(s.Manifest)
+	// A base has each hook of the kinds that it simulates, and no other. The last release knows better.
+	if s.Previous != nil && s.WasHook() && !isObserved(s) {
+		if !r.Tool.outlives(s.Previous) {
+			s.Live = nil
+		} else if r.isAssumed && !isInBase(s.Ref) {
+			s.Live = s.Previous
 		}
-		return cmp.Compare(a.weight, b.weight)
-	})
-	for i, step := range steps {
-		// Helm creates one hook at a time. Argo CD creates all hooks of a wave together.
-		if i == 0 || r.Tool.Family == Helm && steps[i-1].runs() == 1 || r.Tool.Family != Helm && steps[i-1].weight != step.weight {
-			batches = append(batches, nil)
-		}
-		batches[len(batches)-1] = append(batches[len(batches)-1], step)
 	}
-	return batches
+	if r.merge == onServer {
+		s.Manager = r.Tool.manager
+		if _, entry := managerOf(s.Live, r.Tool.Family); entry != nil && isApply(*entry) {
+			s.Manager = entry.Manager // a tool may have had another name
+		}
+	}
+	s.ForcesConflicts = r.Tool.forcesConflicts
+	r.Tool.configure(s, r)
+	s.rank = r.Tool.rankOf(s.Ref.Kind)
 }
 
-// runs is 1 for a hook that Helm waits for. Among hooks of one name, Helm creates these last.
-func (s *Step) runs() int {
-	if s.Ref.Kind == "Job" || s.Ref.Kind == "Pod" {
-		return 1
+// isObserved reports whether a real API server has shown the object of a step.
+func isObserved(s *Step) bool {
+	return s.Live != nil && s.Live.GetUID() != "" && !objects.IsInvented(s.Live)
+}
+
+func isInBase(ref plan.Ref) bool {
+	kind, _ := kinds.Of(ref.APIVersion, ref.Kind)
+	return kind.Has(kinds.Simulated|kinds.Preview) && kind.Name != "Pod"
+}
+
+// drop finds the objects of the last release that the tool deletes, or has deleted.
+func (r *Release) drop(previous []*Step) {
+	successors := map[plan.Ref]*Step{}
+	for _, step := range r.Steps {
+		if other := successors[Key(step.Ref)]; other == nil || other.IsHook {
+			successors[Key(step.Ref)] = step
+		}
 	}
-	return 0
+	for _, old := range previous {
+		if old.Live != nil && !isObserved(old) && r.Tool.IsHook(old.Manifest) && !r.Tool.outlives(old.Manifest) {
+			r.Gone = append(r.Gone, old.Ref)
+		}
+		// Helm does not count hooks as part of a release. So it deletes an object that becomes a hook.
+		next := successors[Key(old.Ref)]
+		if old.Ref.Name == "" || r.Tool.IsHook(old.Manifest) || next != nil && (r.Tool.Family != Helm || !next.IsHook) {
+			continue
+		}
+		var current metav1.Object = old.Manifest // whose annotations the tool reads
+		switch {
+		case next != nil && next.Phase == PreHook:
+			current = next.Manifest
+		case old.Live != nil && old.Live.GetUID() != "":
+			current = old.Live
+		}
+		if old.Tool = &r.Tool; r.Tool.prunes(old, current) {
+			r.Dropped = append(r.Dropped, old)
+			if next != nil && next.Phase == PostHook {
+				next.IsRecreated, next.MustBeNew = true, false
+			}
+		}
+	}
+	r.orderDropped()
 }
 
 // Key identifies an object in all versions of its API group.
@@ -184,6 +260,8 @@ func Find(cluster *snapshot.Cluster, ref plan.Ref) plan.Object {
 	return nil
 }
 
+func isDefinition(ref plan.Ref) bool { return ref.Kind == "CustomResourceDefinition" }
+
 // WasHook reports whether the object was a hook in the last release.
 func (s *Step) WasHook() bool {
 	if s.Previous != nil {
@@ -192,25 +270,5 @@ func (s *Step) WasHook() bool {
 	return s.Live != nil && s.Tool.IsHook(s.Live)
 }
 
-// configure reads from the annotations of a step what the tool does with it.
-func (s *Step) configure(tool Tool, isInstall bool) {
-	s.Tool, s.IsHook = tool, tool.IsHook(s.Manifest)
-	_, entry := managerOf(s.Live, tool.Family)
-	if entry != nil && entry.Operation == metav1.ManagedFieldsOperationApply {
-		s.Manager = entry.Manager // Helm and Argo CD can apply on the server or merge on the client
-	}
-	tool.configure(s, isInstall)
-}
-
-func (s *Step) phaseOf(isBefore, isDuring, isAfter bool) Phase {
-	s.runsAgain = isAfter && (isBefore || isDuring)
-	switch {
-	case isBefore:
-		return PreHook
-	case isDuring || !s.IsHook:
-		return Main
-	case isAfter:
-		return PostHook
-	}
-	return Skipped
-}
+// IsNew reports whether nothing shows that the object exists.
+func (s *Step) IsNew() bool { return s.Live == nil && s.Previous == nil }

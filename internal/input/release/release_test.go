@@ -33,7 +33,7 @@ func stepOf(t *testing.T, tool Family, live, previous, next string) *Step {
 		}
 		return read(t, "{apiVersion: apps/v1, kind: Deployment, "+fields+"}")
 	}
-	r, err := Of(string(tool), deployment(next), deployment(previous), func(plan.Ref) plan.Object {
+	r, err := Of(Input{ApplyWith: string(tool), Manifests: deployment(next), Previous: deployment(previous), Find: func(plan.Ref) plan.Object {
 		if live == "" {
 			return nil
 		}
@@ -43,7 +43,7 @@ func stepOf(t *testing.T, tool Family, live, previous, next string) *Step {
 			t.Fatal(err)
 		}
 		return typed
-	})
+	}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -14,12 +15,24 @@ import (
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 )
 
-// apply writes a batch of objects and deletes others. The objects that are no workloads come first,
-// as in all tools. Then the workloads are played in groups that cannot affect each other.
-func (p *applier) apply(steps []*release.Step, pruned []plan.Ref) (timeline.History, error) {
-	h := timeline.History{Before: p.Current, After: p.Current, Start: p.Start}
+// apply writes a batch of objects and deletes others. The objects that are no workloads come first.
+// Then the workloads are played in groups that cannot affect each other. It returns the writes of
+// their pods.
+func (p *applier) apply(steps []*release.Step, pruned []plan.Ref) ([]timeline.PodWrite, error) {
 	if len(steps)+len(pruned) == 0 {
-		return h, nil
+		return nil, nil
+	}
+	var deleted []plan.Ref
+	var leaving []plan.Object
+	for _, ref := range pruned {
+		if live := release.Find(p.Current, ref); live != nil && world.IsWorkload(ref) {
+			leaving = append(leaving, live)
+		} else {
+			deleted = append(deleted, ref)
+		}
+	}
+	if p.Release.Tool.PrunesFirst {
+		p.Remove(deleted)
 	}
 	workloads := p.player.NewBatch()
 	var others []*play.Write
@@ -33,43 +46,57 @@ func (p *applier) apply(steps []*release.Step, pruned []plan.Ref) (timeline.Hist
 		case w == nil:
 		case world.IsWorkload(step.Ref):
 			if err := workloads.Add(w); err != nil {
-				return h, err
+				return nil, err
 			}
 		default:
 			others = append(others, w)
 		}
 	}
-	if err := p.player.Store(others); err != nil {
-		return h, err
-	}
-	for _, w := range others {
-		if w.Refusal != nil {
-			p.noteRefusal(w)
-		} else {
-			p.Written = append(p.Written, w.Step)
-		}
+	if err := p.store(others); err != nil {
+		return nil, err
 	}
 	for _, w := range p.scaledBy(others) {
 		if err := workloads.Add(w); err != nil {
-			return h, err
+			return nil, err
 		}
 	}
-	var deleted []plan.Ref
-	for _, ref := range pruned {
-		if live := release.Find(p.Current, ref); live != nil && world.IsWorkload(ref) {
-			workloads.Delete(live)
-		} else {
-			deleted = append(deleted, ref)
-		}
+	for _, workload := range leaving {
+		workloads.Delete(workload)
 	}
-	p.Remove(deleted)
+	if !p.Release.Tool.PrunesFirst {
+		p.Remove(deleted)
+	}
 	outcomes, writes, err := workloads.Play()
 	if err != nil {
-		return h, err
+		return nil, err
 	}
 	p.record(outcomes)
-	h.After = p.Current
-	return h.WithWrites(writes), nil
+	return writes, nil
+}
+
+// store writes the objects that are no workloads. A quota or a limit counts only for the objects
+// that the tool writes after it.
+func (p *applier) store(writes []*play.Write) error {
+	isLimit := func(w *play.Write) bool { return w.Ref.Kind == "ResourceQuota" || w.Ref.Kind == "LimitRange" }
+	limits := slices.DeleteFunc(slices.Clone(writes), func(w *play.Write) bool { return !isLimit(w) })
+	var early, late []*play.Write
+	for _, w := range writes {
+		comesLater := func(limit *play.Write) bool { return limit.Ref.Namespace == w.Ref.Namespace && !limit.Precedes(w.Step) }
+		if p.Release.IsCertain && !p.IsBase && !isLimit(w) && slices.ContainsFunc(limits, comesLater) {
+			early = append(early, w)
+		} else {
+			late = append(late, w)
+		}
+	}
+	if err := cmp.Or(p.player.Store(early), p.player.Store(late)); err != nil {
+		return err
+	}
+	for _, w := range slices.Concat(early, late) {
+		if p.note(w); w.Refusal == nil {
+			p.Written = append(p.Written, w.Step)
+		}
+	}
+	return nil
 }
 
 // record adds the outcomes of a batch to the result.
@@ -78,8 +105,7 @@ func (p *applier) record(outcomes []*play.Outcome) {
 	for _, o := range outcomes {
 		// Of a hook that runs twice, the second run counts.
 		p.Rollouts = slices.DeleteFunc(p.Rollouts, func(other *Rollout) bool { return other.Write.Step == o.Write.Step })
-		if o.Write.Refusal != nil {
-			p.noteRefusal(o.Write)
+		if p.note(o.Write); o.Write.Refusal != nil {
 			continue
 		}
 		p.Rollouts = append(p.Rollouts, &Rollout{o, p.delay})
@@ -94,7 +120,7 @@ func (p *applier) record(outcomes []*play.Outcome) {
 // or of a kind that is not simulated.
 func (p *applier) prepare(step *release.Step) *play.Write {
 	key := release.Key(step.Ref)
-	w := &play.Write{Step: step, IsRecreated: step.IsHook}
+	w := &play.Write{Step: step, IsRecreated: step.IsRecreated}
 	w.Object, w.IsAccepted = p.Stored[key]
 	if p.invalid[step] {
 		return nil
@@ -106,8 +132,11 @@ func (p *applier) prepare(step *release.Step) *play.Write {
 	w.IsStrict = !w.IsAccepted && !p.IsBase && !p.IsMerged
 	var err error
 	switch {
-	case w.IsAccepted:
+	case w.IsAccepted && !step.TakesOver():
 	case p.IsMerged:
+		w.Object, err = release.Decode(step.Manifest)
+	case step.IsForced && step.TakesOver() && isInvalidAtFirst(step):
+		w.IsRecreated = true
 		w.Object, err = release.Decode(step.Manifest)
 	default:
 		w.Object, err = step.Merged()
@@ -119,9 +148,20 @@ func (p *applier) prepare(step *release.Step) *play.Write {
 	return w
 }
 
-func (p *applier) noteRefusal(w *play.Write) {
-	isAsBefore := w.Previous != nil && w.Live == nil && isRefusedAlike(w)
-	p.Refusals = append(p.Refusals, Refusal{w.Step, w.Refusal.Error(), isAsBefore})
+func isInvalidAtFirst(step *release.Step) bool {
+	first, err := step.MergedBeforeTakeover()
+	return err == nil && play.RefusalOf(first, step.Live) != nil
+}
+
+// note records whether a write has deleted its object, and whether it was refused.
+func (p *applier) note(w *play.Write) {
+	if w.IsRecreated && w.Live != nil {
+		p.Recreated = append(p.Recreated, w.Step)
+	}
+	if w.Refusal != nil {
+		isAsBefore := w.Previous != nil && w.Live == nil && isRefusedAlike(w)
+		p.Refusals = append(p.Refusals, Refusal{w.Step, w.Refusal.Error(), isAsBefore})
+	}
 }
 
 func isRefusedAlike(w *play.Write) bool {

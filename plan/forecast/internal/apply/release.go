@@ -15,7 +15,6 @@ import (
 // Request is a release, and the cluster to which a tool is about to apply it.
 type Request struct {
 	*world.World
-	Release *release.Release
 	// Previous are the manifests of the last release, or nil if they are not known.
 	Previous []plan.Object
 	// IsToolNamed says that the caller has named the tool. Otherwise it was detected.
@@ -38,6 +37,8 @@ type Result struct {
 	Rollouts []*Rollout
 	// Written are the other objects that the simulated API server has validated and stored.
 	Written []*release.Step
+	// Recreated are the existing objects that the tool has deleted in order to create them again.
+	Recreated []*release.Step
 	// scaled are the workloads that only an autoscaler of the change touches.
 	scaled []*release.Step
 	// Unscaled are the autoscalers that change a workload which is not simulated.
@@ -86,27 +87,82 @@ func (r *Request) newApplier(invalid map[*release.Step]bool) *applier {
 func (r *Request) Run(invalid map[*release.Step]bool) (*Result, error) {
 	p := r.newApplier(invalid)
 	p.markAdded()
+	p.Remove(slices.DeleteFunc(slices.Clone(p.Release.Gone), p.isMadeElsewhere))
 	if err := p.applyHooks(release.PreHook); err != nil {
 		return nil, err
 	}
-	// A CronJob is played for days or months, so it gets a simulation of its own, after all others.
-	var main, cronJobs []*release.Step
-	for _, step := range p.Release.In(release.Main)[0] {
-		if world.IsCronJob(step.Ref) {
-			cronJobs = append(cronJobs, step)
-		} else {
-			main = append(main, step)
-		}
-	}
-	var err error
-	if p.Main, err = p.apply(main, p.pruned()); err != nil {
+	cronJobs, err := p.applyMain()
+	if err != nil {
 		return nil, err
 	}
 	if err := p.applyHooks(release.PostHook); err != nil {
 		return nil, err
 	}
 	_, err = p.apply(cronJobs, nil)
+	if Observer != nil {
+		Observer(p.Result)
+	}
 	return p.Result, err
+}
+
+// isMadeElsewhere reports whether a pod works with an object that the tool does not write.
+func (p *applier) isMadeElsewhere(ref plan.Ref) bool {
+	isWritten := func(s *release.Step) bool { return s.Ref == ref && s.Phase != release.Skipped }
+	return p.IsUsed(world.Need{Ref: ref}) && !slices.ContainsFunc(p.Release.Steps, isWritten)
+}
+
+// Observer gets each result. Only the tests of package judges set it: they compare the final state,
+// which no report shows, with a real cluster.
+var Observer func(*Result)
+
+// applyMain applies the objects that are no hooks. It returns the CronJobs among them: each is
+// played for days or months, so it gets a simulation of its own, after all others.
+func (p *applier) applyMain() (cronJobs []*release.Step, err error) {
+	p.Main = timeline.History{Before: p.Current, Start: p.Start}
+	var early []plan.Ref
+	for _, hook := range p.EarlyHooks() {
+		if _, err := p.apply([]*release.Step{hook}, nil); err != nil {
+			return nil, err
+		}
+		early = append(early, hook.Ref)
+	}
+	var writes []timeline.PodWrite
+	for _, batch := range p.Release.In(release.Main) {
+		var steps []*release.Step
+		for _, step := range batch.Steps {
+			if world.IsCronJob(step.Ref) {
+				cronJobs = append(cronJobs, step)
+			} else {
+				steps = append(steps, step)
+			}
+		}
+		own, err := p.apply(steps, p.refsOf(batch.Dropped))
+		if err != nil {
+			return nil, err
+		}
+		writes = append(writes, own...)
+	}
+	// Each simulation has the same start, so Services see all waves at once.
+	slices.SortStableFunc(writes, func(a, b timeline.PodWrite) int { return a.At.Compare(b.At) })
+	p.Main.After = p.Current
+	p.Main = p.Main.WithWrites(writes)
+	p.Remove(early) // other hooks get them only in their turn
+	return cronJobs, nil
+}
+
+// EarlyHooks returns the new post hooks that the workloads need, if the tool creates them while the
+// pods wait for them.
+func (r *Request) EarlyHooks() (hooks []*release.Step) {
+	for _, hook := range r.Release.Steps {
+		if hook.Phase != release.PostHook || hook.Live != nil || hook.IsTemporary || r.Release.Tool.Waits {
+			continue
+		}
+		isNeeded := func(s *release.Step) bool { return s.Phase == release.Main && world.Needs(s, hook.Ref) }
+		if !world.IsWorkload(hook.Ref) && slices.ContainsFunc(r.Release.Steps, isNeeded) {
+			hooks = append(hooks, hook)
+		}
+	}
+	return hooks
 }
 
 // WorkloadSteps returns the workloads of the release in their order, and then the scaled ones.
@@ -139,14 +195,17 @@ func (p *applier) markAdded() {
 	}
 }
 
-// pruned returns the objects that the tool deletes. People also pass a few files of many, so a tool
-// that was only detected deletes nothing.
-func (r *Request) pruned() (refs []plan.Ref) {
-	if !r.IsToolNamed || !r.Release.Tool.Prunes() {
+// pruned returns the objects that the tool deletes.
+func (r *Request) pruned() []plan.Ref { return r.refsOf(r.Release.Dropped) }
+
+// refsOf returns the dropped objects that are deleted. People also pass a few files of many, so a
+// tool that was only detected deletes nothing.
+func (r *Request) refsOf(dropped []*release.Step) (refs []plan.Ref) {
+	if !r.IsToolNamed {
 		return nil
 	}
-	for _, obj := range r.Release.Dropped {
-		refs = append(refs, plan.RefTo(obj))
+	for _, step := range dropped {
+		refs = append(refs, step.Ref)
 	}
 	return refs
 }
@@ -154,17 +213,14 @@ func (r *Request) pruned() (refs []plan.Ref) {
 // applyHooks applies the hooks of a phase, and then deletes those that are temporary.
 func (p *applier) applyHooks(phase release.Phase) error {
 	var temporary []plan.Ref
-	batches := p.Release.In(phase)
-	for _, step := range slices.Concat(batches...) {
-		if step.IsTemporary {
-			temporary = append(temporary, step.Ref)
-		}
-	}
-	// A base has all hooks running, although the last release has deleted these.
-	p.Remove(slices.DeleteFunc(slices.Clone(temporary), func(ref plan.Ref) bool { return !world.IsWorkload(ref) }))
-	for _, batch := range batches {
-		if _, err := p.apply(batch, nil); err != nil {
+	for _, batch := range p.Release.In(phase) {
+		if _, err := p.apply(batch.Steps, nil); err != nil {
 			return err
+		}
+		for _, step := range batch.Steps {
+			if step.IsTemporary {
+				temporary = append(temporary, step.Ref)
+			}
 		}
 	}
 	p.Remove(temporary)

@@ -4,15 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/kubeplan/kubeplan/internal/input/manifest"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
@@ -34,7 +29,7 @@ func (p *change) accountFor(found finding.List) (unchecked []plan.Ref, notes fin
 	for _, step := range p.Release.Steps {
 		switch key := release.Key(step.Ref); {
 		case step.Phase == release.Skipped || isRejected[key]:
-		case !isChecked[key] && changesContent(step):
+		case !isChecked[key] && step.ChangesContent():
 			unchecked = append(unchecked, step.Ref)
 			if renderAdvice(step) == "" {
 				whole = append(whole, step.Ref)
@@ -75,24 +70,6 @@ func byKind(refs []plan.Ref) string {
 	return strings.Join(parts, "; ")
 }
 
-// changesContent reports whether a step changes more than metadata, where charts write their
-// version.
-func changesContent(step *release.Step) bool {
-	content := func(obj *unstructured.Unstructured) map[string]any {
-		fields := maps.Clone(obj.Object)
-		delete(fields, "metadata")
-		return fields
-	}
-	if step.Previous != nil {
-		return !reflect.DeepEqual(content(step.Previous), content(step.Manifest))
-	}
-	if step.Live == nil {
-		return true
-	}
-	live, err := manifest.Unstructured(step.Live) // it has defaults too
-	return err != nil || !equality.Semantic.DeepDerivative(content(step.Manifest), content(live))
-}
-
 // bookkeeping matches the annotations that configure nothing, and those that only the deploy tool
 // reads.
 var bookkeeping = regexp.MustCompile(`(?i)version|checksum|description|chart|helm\.sh/|argoproj\.io/|fluxcd\.io/|last-applied`)
@@ -114,7 +91,7 @@ func changesSettings(step *release.Step) bool {
 // noteCharts names the changed objects that stand for other manifests, and says how to get those.
 func noteCharts(p *change) (found finding.List) {
 	for _, step := range p.Release.Steps {
-		if advice := renderAdvice(step); advice != "" && step.Phase != release.Skipped && changesContent(step) {
+		if advice := renderAdvice(step); advice != "" && step.Phase != release.Skipped && step.ChangesContent() {
 			found.NotChecked("what %s deploys. To check this, render %s", step.Ref, advice)
 		}
 	}
@@ -134,7 +111,7 @@ func renderAdvice(step *release.Step) string {
 	}
 	switch key := release.Key(step.Ref); key.Kind + "." + key.APIVersion {
 	case "HelmRelease.helm.toolkit.fluxcd.io", "HelmChart.helm.cattle.io":
-		return "the chart" + field("spec.chart.spec.chart", "spec.chartRef.name", "spec.chart") + " with its values (helm template)" + compare + "helm"
+		return "the chart" + field("spec.chart.spec.chart", "spec.chartRef.name", "spec.chart") + " with its values (helm template)" + compare + "helm-controller"
 	case "Kustomization.kustomize.toolkit.fluxcd.io":
 		return "the path" + field("spec.path") + " (kubectl kustomize)" + compare + "flux"
 	case "Application.argoproj.io", "ApplicationSet.argoproj.io":

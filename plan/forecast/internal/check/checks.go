@@ -15,9 +15,12 @@ import (
 
 // The checks, with one list for each input. Findings of one severity keep this order in a report.
 var (
-	// manifestChecks need no simulation. The first refusal ends the list.
-	manifestChecks = []func(*apply.Request, *release.Step) finding.List{
-		unknownFields, removedAPI, tooLong, duplicateKeys, changedImmutable, namedClass,
+	// toolChecks and manifestChecks need no simulation. The first refusal ends them. A dry run
+	// replaces manifestChecks, but it knows nothing of the tool, or of the other objects.
+	toolChecks     = []stepCheck{objection, encryption, existingObject, lateNamespace, lateDefinition, takenNodePort}
+	manifestChecks = []stepCheck{
+		unknownFields, removedAPI, tooLong, duplicateKeys, conflicts, invalidBeforeTakeover,
+		changedImmutable, namedClass, gatedStrategy,
 	}
 	// rolloutChecks look at the outcome of one workload.
 	rolloutChecks = []func(*apply.Rollout) finding.List{
@@ -28,7 +31,8 @@ var (
 	stateChecks = []func(*state) finding.List{checkPodSecurity, checkBudgets, checkIngressPolicies, checkEgressPolicies}
 	// changeChecks look at the whole change.
 	changeChecks = []func(*change) finding.List{
-		noteCharts, checkNamespaces, checkRepeatedKeys, checkObjects, checkRollouts, checkRemovals, checkMounts,
+		noteCharts, checkLastRelease, checkDoubts, noteEarlyHooks, noteWaves, checkNamespaces,
+		checkRepeatedKeys, checkObjects, checkRollouts, checkRemovals, checkRecreated, checkMounts,
 		checkAddresses, checkConfiguration, noteGeneratedValues, checkNextPods, checkProbes, checkReplicas, checkStates,
 		checkServices, checkReferences, checkPermissions, checkLimits, noteSpareNodes,
 	}
@@ -36,6 +40,9 @@ var (
 		checkEvictions, checkReplacements, checkDrainedServices, noteDrainAssumptions, noteUnreadPods,
 	}
 )
+
+// stepCheck looks at one manifest.
+type stepCheck func(*apply.Request, *release.Step) finding.List
 
 // Limits are what the caller demands. Package forecast documents them.
 type Limits struct {
@@ -69,32 +76,43 @@ type drain struct {
 // Manifests checks each manifest that the tool writes. It also returns those that are refused.
 func Manifests(r *apply.Request) (found finding.List, invalid map[*release.Step]bool) {
 	invalid = map[*release.Step]bool{}
-	batches := slices.Concat(r.Release.In(release.PreHook), r.Release.In(release.Main), r.Release.In(release.PostHook))
-	for _, step := range slices.Concat(batches...) {
-		for _, check := range checksOf(r, step) {
-			own := check(r, step)
-			found = append(found, own...)
-			invalid[step] = slices.ContainsFunc(own, func(f finding.Finding) bool { return f.Severity == finding.Refusal })
-			if invalid[step] {
-				break
+	onServer := requestOnServer(r)
+	for _, phase := range []release.Phase{release.PreHook, release.Main, release.PostHook} {
+		for i, step := range r.Release.Steps {
+			if step.Phase != phase {
+				continue
 			}
+			own := checkStep(r, step)
+			if onServer != nil {
+				own = withConditions(own, r, step, onServer, onServer.Release.Steps[i])
+			}
+			found, invalid[step] = append(found, own...), refusalIn(own) != nil
 		}
 	}
 	return found, invalid
 }
 
+func checkStep(r *apply.Request, step *release.Step) (found finding.List) {
+	for _, check := range slices.Concat(toolChecks, checksOf(r, step)) {
+		if found = append(found, check(r, step)...); refusalIn(found) != nil {
+			break
+		}
+	}
+	return found
+}
+
 // checksOf leaves out the checks that a dry run has made. An API server that has accepted a
 // manifest may still have dropped a field.
-func checksOf(r *apply.Request, step *release.Step) []func(*apply.Request, *release.Step) finding.List {
+func checksOf(r *apply.Request, step *release.Step) []stepCheck {
 	_, isRefused := r.Refused[release.Key(step.Ref)]
 	_, isAccepted := r.Stored[release.Key(step.Ref)]
 	switch {
-	case isRefused && (!step.IsForced || step.Live == nil):
-		return []func(*apply.Request, *release.Step) finding.List{dryRunRefusal}
-	case isAccepted && (step.Manager != "" || step.Tool.Family == release.Kubectl):
-		return nil
+	case isRefused:
+		return slices.Concat([]stepCheck{dryRunRefusal}, manifestChecks)
+	case isAccepted && dropsUnknownFields(step):
+		return []stepCheck{unknownFields}
 	case isAccepted:
-		return []func(*apply.Request, *release.Step) finding.List{unknownFields}
+		return nil
 	}
 	return manifestChecks
 }

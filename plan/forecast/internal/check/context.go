@@ -23,7 +23,11 @@ func (p *change) withContext(found finding.List) finding.List {
 		f := &found[i]
 		isAboutManifest := f.Severity == finding.Refusal || f.Reason == reasons.UnknownField
 		switch {
-		case f.Reason == reasons.DataDeleted:
+		case f.Severity == finding.Failure:
+			f.Message = p.withLateNeed(f.Message, f.Object)
+		case f.Severity == finding.Refusal && p.isDeletedInVain(f.Object):
+			f.Message = strings.TrimSuffix(f.Message, ".") + ". " + tool.Title + " deletes the existing object before it fails"
+		case f.Reason == reasons.DataDeleted && slices.Contains(p.Removed(), f.Object):
 			f.Fix = "Keep the object and its name. To remove it from the release but keep it, first apply the annotation " + tool.Keep + "."
 		case f.Reason != reasons.FieldImmutable || f.Severity != finding.Refusal:
 		case p.hookThatDeletes(f.Object) != nil:
@@ -42,6 +46,25 @@ func (p *change) withContext(found finding.List) finding.List {
 		}
 	}
 	return found
+}
+
+// withLateNeed says if a workload needs an object that the tool writes only after it.
+func (p *change) withLateNeed(message string, workload plan.Ref) string {
+	at := slices.IndexFunc(p.Release.Steps, func(s *release.Step) bool { return s.Ref == workload })
+	if at < 0 {
+		return message
+	}
+	for _, other := range p.Release.Steps {
+		if step := p.Release.Steps[at]; other.Live == nil && step.Blocks(other) && world.Needs(step, other.Ref) {
+			return fmt.Sprintf("%s. %s waits for this workload before it creates %s", strings.TrimSuffix(message, "."), step.Tool.Title, other.Ref)
+		}
+	}
+	return message
+}
+
+// isDeletedInVain reports whether the tool has forced the replacement of a refused object.
+func (p *change) isDeletedInVain(ref plan.Ref) bool {
+	return slices.ContainsFunc(p.Recreated, func(s *release.Step) bool { return s.Ref == ref && s.IsForced })
 }
 
 // hookThatDeletes returns a hook whose command seems to delete an object before it is written.

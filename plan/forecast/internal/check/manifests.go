@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -68,11 +69,43 @@ func unknownFields(p *apply.Request, step *release.Step) (found finding.List) {
 	switch {
 	case len(mistakes) == 0:
 		return found
-	case step.Manager == "" && step.Tool.SendsUnknownFields:
+	case step.Tool.DropsUnknownFields:
+		return append(found, warn(step, reasons.UnknownField, message+". "+step.Tool.Title+" drops a field that it does not know")...)
+	case dropsUnknownFields(step):
 		message += ". A field that the API server does not know has no effect, and a server-side apply would refuse it"
 		return append(found, warn(step, reasons.UnknownField, message)...)
 	}
 	return append(found, refuse(step, reasons.UnknownField, message)...)
+}
+
+func dropsUnknownFields(step *release.Step) bool {
+	return step.Tool.DropsUnknownFields || step.Manager == "" && step.Tool.SendsUnknownFields
+}
+
+// conflicts finds what managedFields show of the conflicts of a server-side apply.
+func conflicts(_ *apply.Request, step *release.Step) finding.List {
+	var owned []string
+	for _, conflict := range step.Conflicts() {
+		owned = append(owned, fmt.Sprintf("%s (owned by %s)", strings.TrimPrefix(conflict.Path, "."), conflict.Manager))
+	}
+	if len(owned) == 0 {
+		return nil
+	}
+	return refuse(step, reasons.FieldConflict, "a server-side apply may not change the fields of other managers: "+words.Some(owned))
+}
+
+// invalidBeforeTakeover finds a manifest that does not go with the fields of the last manager.
+func invalidBeforeTakeover(_ *apply.Request, step *release.Step) finding.List {
+	if !step.TakesOver() || step.IsForced {
+		return nil
+	}
+	err := invalidity(step.MergedBeforeTakeover, step)
+	if err == nil || invalidity(step.Merged, step) != nil { // the simulation reports the latter
+		return nil
+	}
+	found := refuse(step, reasonOfRefusal(step, err.Error()), err.Error())
+	found[0].Fix = "The fields of the last field manager stay until the first server-side apply has succeeded. Apply the old manifest first."
+	return found
 }
 
 // tooLong finds a manifest that is too large for a client-side apply. Only an explicit kubectl
@@ -103,15 +136,15 @@ var immutable = map[string][]string{
 }
 
 // changedImmutable compares an object with its old version.
-func changedImmutable(_ *apply.Request, step *release.Step) finding.List {
+func changedImmutable(_ *apply.Request, step *release.Step) (found finding.List) {
 	old := step.Previous
-	if _, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind); !isBuiltIn || immutable[step.Ref.Kind] == nil || step.IsHook || step.IsForced {
+	if _, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind); !isBuiltIn || immutable[step.Ref.Kind] == nil || step.IsRecreated {
 		return nil
 	}
 	if step.Live != nil {
 		old, _ = manifest.Unstructured(step.Live)
 	}
-	if old == nil {
+	if old == nil || step.Live == nil && step.WasHook() {
 		return nil
 	}
 	var changed []string
@@ -127,10 +160,15 @@ func changedImmutable(_ *apply.Request, step *release.Step) finding.List {
 			changed = append(changed, fmt.Sprintf("the update removes %s from spec.versions, but the cluster stores objects in that version", version))
 		}
 	}
-	if changed == nil {
-		return nil
+	switch {
+	case changed == nil:
+	case !step.IsForced:
+		return refuse(step, reasons.FieldImmutable, strings.Join(changed, "; "))
+	case step.Ref.Kind == "CustomResourceDefinition":
+		found.Add(finding.Warning, reasons.DataDeleted, step.Ref, "%s. So %s deletes the CustomResourceDefinition and all its custom resources",
+			strings.Join(changed, "; "), step.Tool.Title).Fix = keepData
 	}
-	return refuse(step, reasons.FieldImmutable, strings.Join(changed, "; "))
+	return found
 }
 
 // namedClass finds a claim of a base that begins to name its StorageClass. The cluster has given
@@ -144,6 +182,16 @@ func namedClass(p *apply.Request, step *release.Step) (found finding.List) {
 	f := found.Add(finding.Warning, reasons.FieldImmutable, step.Ref,
 		"spec.storageClassName is immutable. The update is refused unless %v was the default StorageClass when the PVC was created", class)
 	f.Fix = keepData
+	return found
+}
+
+// gatedStrategy names the conditions of a strategy that most clusters do not have.
+func gatedStrategy(_ *apply.Request, step *release.Step) (found finding.List) {
+	live, isSet := step.Live.(*appsv1.StatefulSet)
+	if isSet && live.Spec.UpdateStrategy.Type != "Recreate" && world.ValueAt(step.Manifest, "spec.updateStrategy.type") == "Recreate" {
+		found.NotChecked("whether the API server accepts the strategy Recreate for %s. It needs the feature gate "+
+			"StatefulSetRecreateStrategy, and the manifest must set rollingUpdate to null", step.Ref)
+	}
 	return found
 }
 
@@ -169,19 +217,22 @@ func versionsOf(definition *unstructured.Unstructured, flag string) (names []str
 // duplicateKeys finds a variable or a port that the change gives a container twice. The API server
 // allows that, but the patches of kubectl and Helm may not, and a server-side apply never does.
 func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
-	if !world.IsWorkload(step.Ref) || step.Manager == "" && (step.Live == nil || step.IsHook) {
+	if !world.IsWorkload(step.Ref) || step.Manager == "" && (step.Live == nil || step.IsRecreated) {
 		return nil
 	}
-	found := duplicatesIn(step.Manifest)
-	if len(found) > 0 && step.Previous != nil {
+	all := duplicatesIn(step.Manifest)
+	found := all
+	if len(all) > 0 && step.Previous != nil {
 		old := duplicatesIn(step.Previous)
-		found = slices.DeleteFunc(found, func(duplicate string) bool { return slices.Contains(old, duplicate) })
+		found = slices.DeleteFunc(slices.Clone(all), func(duplicate string) bool { return slices.Contains(old, duplicate) })
 	}
 	switch {
+	case step.Manager != "" && (len(found) > 0 || len(all) > 0 && step.TakesOver()):
+		return refuse(step, reasons.DuplicateKey, words.Some(all))
+	case step.Manager != "" && len(all) > 0: // so the last release was applied in another way
+		return warn(step, reasons.DuplicateKey, words.Some(all)+", as in the last release. A server-side apply refuses that")
 	case len(found) == 0:
 		return nil
-	case step.Manager != "":
-		return refuse(step, reasons.DuplicateKey, words.Some(found))
 	case step.Previous == nil: // the live object may have them too
 		return nil
 	}
@@ -233,7 +284,8 @@ func checkNamespaces(p *change) (found finding.List) {
 			_, isBuiltIn := kinds.Of(s.Ref.APIVersion, s.Ref.Kind) // a custom resource may have no namespace
 			return s.Ref.Namespace == name && isBuiltIn
 		})
-		exists := release.Find(p.Observed, ref) != nil || len(p.Observed.List("", name)) > 0 || p.IsWritten(ref.Kind, name)
+		exists := release.Find(p.Observed, ref) != nil || len(p.Observed.List("", name)) > 0 ||
+			slices.ContainsFunc(p.Release.Steps, func(s *release.Step) bool { return s.Ref == ref })
 		const missing = "the namespace does not exist, and the change does not create it"
 		switch tool := p.Release.Tool; {
 		case exists || !isNeeded:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubeplan/kubeplan/internal/input/release"
@@ -13,6 +14,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/why"
 )
@@ -36,10 +38,45 @@ func warn(step *release.Step, reason why.Reason, message string) (found finding.
 	return found
 }
 
-// dryRunRefusal reports what a real API server has said.
-func dryRunRefusal(r *apply.Request, step *release.Step) finding.List {
+// refusalIn returns the first refusal of a list, or nil.
+func refusalIn(found finding.List) *finding.Finding {
+	if at := slices.IndexFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Refusal }); at >= 0 {
+		return &found[at]
+	}
+	return nil
+}
+
+// dryRunRefusal reports what a real API server has said, unless the change gets past it. Then the
+// simulation decides.
+func dryRunRefusal(r *apply.Request, step *release.Step) (found finding.List) {
 	message := r.Refused[release.Key(step.Ref)]
-	return refuse(step, reasonOfRefusal(step, message), message)
+	reason := reasonOfRefusal(step, message)
+	if step.IsForced && step.Live != nil && (reason == reasons.FieldImmutable || invalidity(step.MergedBeforeTakeover, step) != nil) {
+		return nil
+	}
+	lifter := r.Release.Lifter(message, step.Manifest, step)
+	switch {
+	case lifter == nil:
+		return refuse(step, reason, message)
+	case !world.IsSimulated(lifter.Ref):
+		found.NotChecked(play.LiftedRefusal, step.Ref, lifter.Ref)
+	}
+	return found
+}
+
+// invalidity returns why the simulated API server refuses a merged object, or nil.
+func invalidity(merge func() (plan.Object, error), step *release.Step) error {
+	if !world.IsStored(step.Ref) {
+		return nil
+	}
+	merged, err := merge()
+	switch {
+	case err != nil:
+		return err
+	case step.IsRecreated:
+		return play.RefusalOf(merged, nil)
+	}
+	return play.RefusalOf(merged, step.Live)
 }
 
 // Refusals reports what the simulated API server has refused.

@@ -38,16 +38,45 @@ func checkRemovals(p *change) (found finding.List) {
 			found.Add(finding.Warning, reasons.DataDeleted, ref, "the change deletes the CustomResourceDefinition and all its custom resources")
 		}
 	}
-	if !p.IsToolNamed && p.Release.Tool.Prunes() && len(p.Release.Dropped) > 0 {
+	for _, step := range p.Release.Dropped {
+		if step.NeedsConfirmation && p.IsToolNamed {
+			found.Add(finding.Warning, reasons.ConfirmationRequired, step.Ref,
+				"%s waits until somebody confirms that it may delete the object. The forecast shows what happens then", step.Tool.Title)
+		}
+	}
+	if !p.IsToolNamed && len(p.Release.Dropped) > 0 {
 		var names []string
-		for _, obj := range p.Release.Dropped {
-			names = append(names, plan.RefTo(obj).String())
+		for _, step := range p.Release.Dropped {
+			names = append(names, step.Ref.String())
 		}
 		found.NotChecked("what happens if %s deletes the objects that are no longer in the manifests (%s). To check this, add --apply-with %s",
 			p.Release.Tool.Title, words.Some(names), p.Release.Tool.Name)
 	}
 	if p.IsToolNamed && p.Release.Tool.Prunes() && p.Previous == nil {
 		found.NotChecked("which objects %s deletes. To check this, give the manifests of the last release with --last-release", p.Release.Tool.Title)
+	}
+	return found
+}
+
+// checkRecreated finds a claim that the tool deletes in order to create it again.
+func checkRecreated(p *change) (found finding.List) {
+	const fix = "Update the PVC in place. Do not make it a hook, and do not force its replacement."
+	for _, step := range p.Recreated {
+		claim, isClaim := step.Live.(*corev1.PersistentVolumeClaim)
+		if !isClaim {
+			continue
+		}
+		for _, f := range p.checkRemovedClaim(claim) {
+			f.Message, f.Fix = step.Tool.Title+" creates the PVC again, so "+f.Message, fix
+			found = append(found, f)
+		}
+		isUser := func(pod *corev1.Pod) bool {
+			return !pods.IsFinished(pod) && slices.Contains(world.ClaimNames(&pod.Spec), claim.Name)
+		}
+		if slices.ContainsFunc(objects.OfType[*corev1.Pod](p.Observed.List("Pod", claim.Namespace)), isUser) {
+			found.Add(finding.Failure, reasons.RolloutIncomplete, step.Ref,
+				"%s waits until the old PVC is gone, but the PVC stays while a pod uses it", step.Tool.Title).Fix = fix
+		}
 	}
 	return found
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -127,11 +128,20 @@ func (s *scene) request(m *member, obj plan.Object) answer {
 		return answer{}
 	case strings.Contains(refusal, "exceeded quota") && s.Observed.Knows("ResourceQuota"): // a dry run knows only what is used now
 		return answer{}
-	case strings.Contains(refusal, "violates PodSecurity") && s.IsWritten("Namespace", obj.GetNamespace()):
-		return answer{} // the change may relabel the namespace
+	}
+	if refusal != "" && s.Release != nil {
+		if lifter := s.Release.Lifter(refusal, obj, nil); lifter != nil {
+			if !world.IsSimulated(lifter.Ref) {
+				m.assume(LiftedRefusal, "new "+text.Plural(plan.KindOf(obj).Kind), lifter.Ref)
+			}
+			return answer{}
+		}
 	}
 	return answer{admitted, refusal}
 }
+
+// LiftedRefusal is the open question about objects, and about the one that has refused them so far.
+const LiftedRefusal = "whether the API server admits %s. It refuses a dry run, but the change modifies the cause, %s"
 
 // isBetween reports whether an object stands between a workload and its pods.
 func isBetween(obj plan.Object) bool {

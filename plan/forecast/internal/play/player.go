@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/learn"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
@@ -42,9 +43,9 @@ func New(in *world.World) *Player {
 }
 
 // noteUIDs keeps the highest UID that a simulated API server has chosen. It counts up from zeros.
-func (p *Player) noteUIDs(objects []plan.Object) {
-	for _, obj := range objects {
-		if uid := obj.GetUID(); world.IsInvented(obj) {
+func (p *Player) noteUIDs(all []plan.Object) {
+	for _, obj := range all {
+		if uid := obj.GetUID(); objects.IsInvented(obj) {
 			p.lastUID = max(p.lastUID, uid)
 		}
 	}

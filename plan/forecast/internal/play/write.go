@@ -100,7 +100,9 @@ func (s *scene) write(w *Write) plan.Object {
 		}
 	}
 	if live != nil && w.IsRecreated {
-		s.delete(live)
+		if s.delete(live); isClaim(w.Ref) > 0 {
+			s.settle(time.Minute) // a controller removes its finalizer
+		}
 	}
 	if live == nil || w.IsRecreated {
 		stored, w.Refusal = send(s.cluster.Create, nil)

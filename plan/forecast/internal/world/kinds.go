@@ -48,9 +48,3 @@ func ValueAt(obj *unstructured.Unstructured, path string) any {
 	}
 	return value
 }
-
-// IsInvented reports whether a simulated API server has created an object. Its UIDs count up from
-// zeros.
-func IsInvented(obj plan.Object) bool {
-	return strings.HasPrefix(string(obj.GetUID()), "00000000-0000-4000-8000-")
-}

@@ -71,6 +71,18 @@ func NeedsOf(namespace string, pod *corev1.PodSpec) (needs []Need) {
 	return needs
 }
 
+// Needs reports whether the pods of a step need an object.
+func Needs(step *release.Step, ref plan.Ref) bool {
+	if !IsWorkload(step.Ref) {
+		return false
+	}
+	workload, err := release.Decode(step.Manifest)
+	if err != nil || workloads.Template(workload) == nil {
+		return false
+	}
+	return slices.Contains(NeedsOf(step.Ref.Namespace, &workloads.Template(workload).Spec), Need{Ref: ref})
+}
+
 // subPaths returns the files of a volume that containers mount one by one.
 func subPaths(containers []corev1.Container, volume string) (files []string) {
 	for _, container := range containers {
@@ -358,11 +370,6 @@ func (w *World) MayMissPods() bool {
 func (w *World) IsNew(kind, namespace, name string) bool {
 	n := NeedOf(kind, namespace, name)
 	return release.Find(w.Observed, n.Ref) == nil && (release.Find(w.Current, n.Ref) != nil || w.MakerOf(n.Ref) != "")
-}
-
-// IsWritten reports whether the change contains an object without a namespace.
-func (w *World) IsWritten(kind, name string) bool {
-	return slices.ContainsFunc(w.Manifests, func(obj plan.Object) bool { return KeyOf(obj) == release.Key(NeedOf(kind, "", name).Ref) })
 }
 
 func (n Need) Missing() string {

@@ -26,6 +26,8 @@ type World struct {
 	// IsBase says that the objects run by definition: see forecast.Running.
 	IsBase    bool
 	Manifests []plan.Object // of the change
+	// Release is what the tool does with them. It is nil in a drain.
+	Release *release.Release
 
 	knowledge
 }

@@ -1,0 +1,161 @@
+package release
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+)
+
+// Phase is when an object is written.
+type Phase int
+
+const (
+	PreHook Phase = iota
+	Main
+	PostHook
+	Skipped // a hook of another event, or an object that the tool is told to leave alone
+)
+
+// place is where a step stands in its phase.
+type place struct {
+	wave       int  // or the weight of a hook
+	rank       int  // of its kind
+	index      int  // among the manifests
+	runsAgain  bool // it is a hook of both phases
+	comesFirst bool // before all hooks
+	isLast     bool // it is pruned after all waves
+}
+
+func (s *Step) setPhase(isBefore, isDuring, isAfter bool) {
+	s.runsAgain = isAfter && (isBefore || isDuring)
+	switch {
+	case isBefore:
+		s.Phase = PreHook
+	case isDuring || !s.IsHook:
+		s.Phase = Main
+	case isAfter:
+		s.Phase = PostHook
+	default:
+		s.Phase = Skipped
+	}
+}
+
+// RunsTwice reports whether a step is a hook of two phases.
+func (s *Step) RunsTwice() bool { return s.runsAgain }
+
+// rankOf finds a kind in the order of the tool. An entry is a list of patterns.
+func (t *Tool) rankOf(kind string) int {
+	for rank, entry := range t.order {
+		for pattern := range strings.SplitSeq(entry, "|") {
+			if matches, _ := path.Match(pattern, kind); matches {
+				return rank
+			}
+		}
+	}
+	return len(t.order)
+}
+
+// orderDropped turns the waves of the dropped objects around: what came last goes first.
+func (r *Release) orderDropped() {
+	var waves []int
+	last := 0
+	for _, step := range r.Dropped {
+		waves = append(waves, step.wave)
+	}
+	for _, step := range slices.Concat(r.Steps, r.Dropped) {
+		if step.Phase == Main {
+			last = max(last, step.wave)
+		}
+	}
+	slices.Sort(waves)
+	waves = slices.Compact(waves)
+	for _, step := range r.Dropped {
+		step.wave = waves[len(waves)-1-slices.Index(waves, step.wave)]
+		if step.isLast {
+			step.wave = last + 1
+		}
+	}
+}
+
+// Batch is what a tool writes and deletes before it waits for the workloads among these objects.
+type Batch struct {
+	Steps, Dropped []*Step
+}
+
+// In returns the batches of a phase.
+func (r *Release) In(phase Phase) (batches []Batch) {
+	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(s *Step) bool {
+		return s.Phase != phase && !(s.runsAgain && phase == PostHook)
+	})
+	if r.Tool.Family == Helm && phase != Main { // Helm creates one hook at a time
+		slices.SortStableFunc(steps, compareHooks)
+		for i, step := range steps {
+			if i == 0 || steps[i-1].Ref.Kind == "Job" || steps[i-1].Ref.Kind == "Pod" {
+				batches = append(batches, Batch{})
+			}
+			batches[len(batches)-1].Steps = append(batches[len(batches)-1].Steps, step)
+		}
+		return batches
+	}
+	var dropped []*Step
+	if phase == Main {
+		dropped = r.Dropped
+	}
+	var waves []int
+	for _, step := range slices.Concat(steps, dropped) {
+		waves = append(waves, step.wave)
+	}
+	slices.Sort(waves)
+	for _, wave := range slices.Compact(waves) {
+		isOther := func(s *Step) bool { return s.wave != wave }
+		batches = append(batches, Batch{
+			Steps:   slices.DeleteFunc(slices.Clone(steps), isOther),
+			Dropped: slices.DeleteFunc(slices.Clone(dropped), isOther),
+		})
+	}
+	return batches
+}
+
+func compareHooks(a, b *Step) int {
+	return cmp.Or(cmp.Compare(a.wave, b.wave), cmp.Compare(a.Ref.Name, b.Ref.Name), cmp.Compare(a.rank, b.rank))
+}
+
+// Precedes reports whether a step is in effect when the API server first decides on another one.
+func (s *Step) Precedes(other *Step) bool {
+	order := cmp.Or(cmp.Compare(s.Phase, other.Phase), cmp.Compare(s.wave, other.wave))
+	switch {
+	case s.Phase == Skipped:
+		return false
+	case s.comesFirst || s.Tool.hoistsDefinitions && (s.Ref.Kind == "Namespace" || isDefinition(s.Ref)):
+		return true
+	case isDefinition(s.Ref) && s.Tool.findsKindsFirst && !other.IsHook:
+		return false
+	case order != 0:
+		return order < 0
+	case s.IsHook && s.Tool.Family == Helm:
+		return compareHooks(s, other) < 0
+	case s.rank != other.rank || s.Tool.dryRunsFirst:
+		return s.rank < other.rank
+	}
+	return s.index < other.index
+}
+
+// IsPrunedBefore reports whether a dropped object is gone when the tool writes another one.
+func (s *Step) IsPrunedBefore(other *Step) bool {
+	if other.Phase != Main {
+		return other.Phase == PostHook
+	}
+	return s.Tool.PrunesFirst && s.wave <= other.wave
+}
+
+// Blocks reports whether the tool waits for the workload of a step before it writes another step.
+func (s *Step) Blocks(other *Step) bool {
+	switch {
+	case other.Phase == Skipped || !s.Precedes(other):
+		return false
+	case s.IsHook && s.Tool.Family == Helm:
+		return true
+	}
+	return s.Tool.Waits && (s.Phase != other.Phase || s.wave != other.wave)
+}

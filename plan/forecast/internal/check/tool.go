@@ -1,0 +1,221 @@
+package check
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/kubeplan/kubeplan/internal/input/release"
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
+)
+
+// The checks of this file find where the deploy tool fails, although each manifest is valid.
+
+// refuseByTool returns a refusal, or a warning if the tool is only a guess.
+func refuseByTool(r *apply.Request, step *release.Step, reason reasons.Reason, format string, args ...any) (found finding.List) {
+	severity := finding.Warning
+	if r.Release.IsCertain {
+		severity = finding.Refusal
+	}
+	found.Add(severity, reason, step.Ref, format, args...)
+	return found
+}
+
+// objection finds a manifest that the tool cannot write. Without a name, kubectl stands for all its
+// verbs.
+func objection(r *apply.Request, step *release.Step) finding.List {
+	if step.Objection == "" || r.IsMerged || !r.IsToolNamed && step.Tool.Family == release.Kubectl {
+		return nil
+	}
+	return refuseByTool(r, step, reasons.RefusedByTool, "%s", step.Objection)
+}
+
+func encryption(r *apply.Request, step *release.Step) (found finding.List) {
+	switch {
+	case !step.IsEncrypted:
+	case r.IsToolNamed && !step.Tool.Decrypts:
+		return refuseByTool(r, step, reasons.RefusedByTool,
+			"SOPS has encrypted the manifest, and %s does not decrypt it. If a plugin does, preview its output", step.Tool.Title)
+	case step.ChangesContent():
+		found.NotChecked("the values of %s, which SOPS has encrypted", step.Ref)
+	}
+	return found
+}
+
+// existingObject finds an object that the tool neither adopts nor replaces.
+func existingObject(r *apply.Request, step *release.Step) (found finding.List) {
+	switch {
+	case !step.MustBeNew || r.IsMerged:
+	case step.IsHook && (step.Live != nil || step.RunsTwice() && !step.IsTemporary):
+		found = refuseByTool(r, step, reasons.ObjectExists,
+			"the hook exists already when its turn comes, and its delete policy lacks before-hook-creation")
+		found[0].Fix = "Add before-hook-creation to the annotation helm.sh/hook-delete-policy."
+	case step.IsHook:
+	case step.WasHook():
+		return refuseByTool(r, step, reasons.ObjectExists,
+			"a hook has left the object behind, so it is no part of the release, and Helm refuses to import it")
+	default:
+		return refuseByTool(r, step, reasons.ObjectExists,
+			"the object exists, but is no part of the release, and Helm refuses to import it")
+	}
+	return found
+}
+
+// lateNamespace finds an object that the tool writes before its new namespace.
+func lateNamespace(r *apply.Request, step *release.Step) finding.List {
+	name := step.Ref.Namespace
+	if name == "" || len(r.Observed.List("", name)) > 0 || r.Previous == nil && !r.Observed.HasAll("Namespace") {
+		return nil
+	}
+	for _, other := range r.Release.Steps {
+		if other.Ref.Kind != "Namespace" || other.Ref.Name != name || !other.IsNew() || other.Precedes(step) {
+			continue
+		}
+		if step.Tool.CreatesNamespace && len(r.Namespaces()) == 1 { // then it is that of the release
+			return nil
+		}
+		found := refuseByTool(r, step, reasons.NamespaceNotFound, "%s writes the object before it creates the namespace %s", step.Tool.Title, name)
+		found[0].Fix = "Apply the Namespace first."
+		return found
+	}
+	return nil
+}
+
+// lateDefinition finds a custom resource whose kind the tool looks up before it is defined.
+func lateDefinition(r *apply.Request, step *release.Step) finding.List {
+	if _, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind); isBuiltIn || r.Previous == nil || r.Stored[release.Key(step.Ref)] != nil {
+		return nil
+	}
+	for _, other := range r.Release.Steps {
+		if !other.Defines(step.Ref) || !other.IsNew() || other.Precedes(step) {
+			continue
+		}
+		isOfKind := func(obj plan.Object) bool { return other.Defines(plan.RefTo(obj)) }
+		if slices.ContainsFunc(slices.Concat(r.Previous, r.Observed.List(step.Ref.Kind, "")), isOfKind) {
+			return nil
+		}
+		found := refuseByTool(r, step, reasons.RefusedByTool,
+			"%s looks up the kind %s before the new %s exists", step.Tool.Title, step.Ref.Kind, other.Ref)
+		found[0].Fix = "Apply the CustomResourceDefinition in an earlier change."
+		return found
+	}
+	return nil
+}
+
+// takenNodePort finds a node port that another Service has when the tool writes this one.
+func takenNodePort(r *apply.Request, step *release.Step) finding.List {
+	for _, port := range release.NodePorts(step.Manifest) {
+		if slices.Contains(release.NodePorts(step.Live), port) {
+			continue
+		}
+		if holder, isHeld := holderOf(r, port, step); isHeld {
+			found := refuseByTool(r, step, reasons.Refused, "%s still has the node port %d when %s writes this Service", holder, port, step.Tool.Title)
+			found[0].Fix = "Choose another node port, or free this one in an earlier change."
+			return found
+		}
+	}
+	return nil
+}
+
+func holderOf(r *apply.Request, port int32, step *release.Step) (_ plan.Ref, isHeld bool) {
+	holders := map[plan.Ref]bool{}
+	for _, service := range r.Observed.List("Service", "") {
+		holders[world.KeyOf(service)] = slices.Contains(release.NodePorts(service), port)
+	}
+	for _, other := range r.Release.Dropped {
+		if other.IsPrunedBefore(step) {
+			delete(holders, release.Key(other.Ref))
+		}
+	}
+	for _, other := range r.Release.Steps {
+		if other.Ref.Kind != "Service" || other == step || other.Phase == release.Skipped || step.Precedes(other) {
+			continue
+		}
+		key, ports := release.Key(other.Ref), release.NodePorts(other.Manifest)
+		switch {
+		case slices.Contains(ports, port):
+			holders[key] = true
+		case other.Precedes(step) && (other.IsRecreated || !leavesNodePortOpen(other)):
+			delete(holders, key)
+		}
+	}
+	maps.DeleteFunc(holders, func(_ plan.Ref, isHeld bool) bool { return !isHeld })
+	if len(holders) == 0 {
+		return plan.Ref{}, false
+	}
+	return slices.MinFunc(slices.Collect(maps.Keys(holders)), func(a, b plan.Ref) int { return cmp.Compare(a.String(), b.String()) }), true
+}
+
+// leavesNodePortOpen reports whether a Service keeps a node port because its manifest names none.
+func leavesNodePortOpen(step *release.Step) bool {
+	obj, _ := release.Decode(step.Manifest)
+	service, isService := obj.(*corev1.Service)
+	return isService && (service.Spec.Type == corev1.ServiceTypeNodePort || service.Spec.Type == corev1.ServiceTypeLoadBalancer) &&
+		len(release.NodePorts(service)) < len(service.Spec.Ports)
+}
+
+// checkLastRelease finds an API version of the last release that keeps the tool from reading it.
+func checkLastRelease(p *change) (found finding.List) {
+	for _, obj := range p.Previous {
+		ref := plan.RefTo(obj)
+		removal, isRemoved := kinds.Removed(ref.APIVersion, ref.Kind)
+		isUnchanged := func(s *release.Step) bool { return s.Ref == ref } // removedAPI reports it
+		if !isRemoved || !p.Release.Tool.ReadsLastRelease || p.Release.Tool.IsHook(obj) || slices.ContainsFunc(p.Release.Steps, isUnchanged) {
+			continue
+		}
+		severity := finding.Warning
+		if p.Release.IsCertain && p.hasKubelet(removal.Release) {
+			severity = finding.Refusal
+		}
+		f := found.Add(severity, reasons.APIVersionRemoved, ref,
+			"the last release has the API version %s, so %s cannot upgrade it in Kubernetes %s and later",
+			ref.APIVersion, p.Release.Tool.Title, removal.Release)
+		f.Fix = "Upgrade the release before the cluster. If it is too late for that, correct the stored release with the plugin helm-mapkubeapis."
+	}
+	return found
+}
+
+// hasKubelet reports whether a node has at least a version. The API server is never older.
+func (p *change) hasKubelet(least string) bool {
+	return slices.ContainsFunc(objects.OfType[*corev1.Node](p.Observed.List("Node", "")), func(node *corev1.Node) bool {
+		own, err := version.ParseGeneric(node.Status.NodeInfo.KubeletVersion)
+		return err == nil && own.AtLeast(version.MustParseGeneric(least))
+	})
+}
+
+// checkDoubts names the conditions under which the tool fails.
+func checkDoubts(p *change) (found finding.List) {
+	for _, step := range p.Release.Steps {
+		if step.Doubt != "" && p.Release.IsCertain && !p.IsMerged {
+			found.Add(finding.Warning, reasons.RefusedByTool, step.Ref, "%s", step.Doubt).Fix = ""
+		}
+	}
+	return found
+}
+
+func noteEarlyHooks(p *change) (found finding.List) {
+	for _, hook := range p.EarlyHooks() {
+		found.NotChecked("whether Helm runs with --wait. Then the change hangs, because pods need %s, which is a post hook. "+
+			"To check this, add --apply-with %s,wait", hook.Ref, p.Release.Tool.Name)
+	}
+	return found
+}
+
+// noteWaves says that the endpoints of a changed Service are not followed from wave to wave.
+func noteWaves(p *change) (found finding.List) {
+	changesService := func(s *release.Step) bool { return s.Ref.Kind == "Service" && s.Live != nil && s.ChangesContent() }
+	mayMoveTraffic := slices.ContainsFunc(p.Release.Steps, changesService) || slices.ContainsFunc(p.Removed(), world.IsWorkload)
+	if mayMoveTraffic && len(p.services.followed) > 0 && len(p.Release.In(release.Main)) > 1 {
+		found.NotChecked("the endpoints of Services between the sync waves. The forecast counts them as if all waves began at once")
+	}
+	return found
+}
