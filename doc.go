@@ -59,5 +59,6 @@
 //	internal/cli      the commands, each with its flags in one file, and the kubectl client
 //
 // internal/conformance compares the planners and the rules with the code of Kubernetes.
+// plan/forecast/internal/judges compares the deploy tools with the real programs.
 // internal/promise plays the files and commands of earlier versions.
 package kubeplan
