@@ -38,7 +38,14 @@ type Options struct {
 
 // Explain is like the function [Explain], with these options.
 func (o Options) Explain(cluster *snapshot.Cluster, object plan.Ref) Answer {
-	return answerOf(explain(o.inquiry(cluster), object))
+	return o.Explainer(cluster)(object)
+}
+
+// Explainer returns a function that gives the answers of [Options.Explain] for one cluster. Use it
+// for many objects: it indexes the cluster only once. It is not safe for concurrent use.
+func (o Options) Explainer(cluster *snapshot.Cluster) func(object plan.Ref) Answer {
+	inquiry := o.inquiry(cluster)
+	return func(object plan.Ref) Answer { return answerOf(explain(inquiry, object)) }
 }
 
 func (o Options) inquiry(cluster *snapshot.Cluster) *subject.Cluster {

@@ -160,7 +160,7 @@ func (d *drain) damageOf(m *member, active int) drainedWorkload {
 			workload.Lost = append(workload.Lost, lossOf(pod, cmp.Or(m.End.Reason, reasons.RolloutIncomplete), words.Diagnosis(m.End)))
 		}
 	default:
-		workload.StaysDamaged = why.Explain(d.Observed, m.Ref).State == why.Done
+		workload.StaysDamaged = d.why(d.Observed, m.Ref).State == why.Done
 	}
 	return workload
 }

@@ -194,7 +194,7 @@ func (s *scene) explain(m *member, stored plan.Object, last *snapshot.Cluster) w
 	if job, ok := stored.(*batchv1.Job); ok && ptr.Deref(job.Spec.Suspend, false) {
 		return DoneOnPurpose(m.Ref, "the Job is suspended")
 	}
-	answer := why.Explain(last, m.Ref)
+	answer := s.why(last, m.Ref)
 	switch {
 	case answer.State == why.Done:
 	case isWherePolicySays(s.Options.Kinds, last, m.Ref):
@@ -203,6 +203,14 @@ func (s *scene) explain(m *member, stored plan.Object, last *snapshot.Cluster) w
 		return DoneOnPurpose(m.Ref, "the pods are replaced when you delete them")
 	}
 	return answer
+}
+
+// why is [why.Explain]. The answers about one cluster share their work.
+func (s *scene) why(cluster *snapshot.Cluster, workload plan.Ref) why.Answer {
+	if s.explainers[cluster] == nil {
+		s.explainers[cluster] = why.Options{}.Explainer(cluster)
+	}
+	return s.explainers[cluster](workload)
 }
 
 func DoneOnPurpose(workload plan.Ref, summary string) why.Answer {

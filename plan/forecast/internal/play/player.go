@@ -33,13 +33,18 @@ type Player struct {
 func New(in *world.World) *Player {
 	p := &Player{World: in, learner: learn.New(in), Nodes: nodesOfPods(in.Observed), planners: slices.Clone(in.Options.Kinds)}
 	for _, kind := range workloads.All() {
-		if !slices.ContainsFunc(in.Options.Kinds, func(given workloads.Kind) bool { return given.Name == kind.Name }) {
+		if !p.isCustom(kind.Name) {
 			p.planners = append(p.planners, kind)
 		}
 	}
 	p.progress.tell = in.Options.Progress
 	p.noteUIDs(in.Observed.List("", ""))
 	return p
+}
+
+// isCustom reports whether the caller has chosen the planner of a kind.
+func (p *Player) isCustom(kind string) bool {
+	return slices.ContainsFunc(p.Options.Kinds, func(given workloads.Kind) bool { return given.Name == kind })
 }
 
 // noteUIDs keeps the highest UID that a simulated API server has chosen. It counts up from zeros.

@@ -23,6 +23,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
+	"github.com/kubeplan/kubeplan/plan/why"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -45,12 +46,14 @@ type scene struct {
 	// isOver says that the scene has not settled within [longestForecast].
 	isOver bool
 
-	seen    int // writes that the scene has reacted to
-	work    int // see [budget]
-	created int // pods
-	history history
+	seen     int // writes that the scene has reacted to
+	work     int // see [budget]
+	created  int // pods
+	history  history
+	podNames map[controller][]string // see [scene.notePod]
 	// The final state, when first needed: of the scene alone, and of the whole world.
 	last, lastInWorld *snapshot.Cluster
+	explainers        map[*snapshot.Cluster]func(plan.Ref) why.Answer
 }
 
 // newScene loads workloads into a simulated cluster. Pods of other workloads are loaded if they
@@ -101,6 +104,7 @@ func (p *Player) emptyScene(members []*member) *scene {
 	s := &scene{
 		Player: p, members: members, isLoaded: map[plan.Ref]bool{}, standIns: map[plan.Ref]bool{},
 		bystanders: map[types.UID]*corev1.Pod{}, oldPods: map[types.UID]*corev1.Pod{}, byOwner: map[types.UID]*member{},
+		podNames: map[controller][]string{}, explainers: map[*snapshot.Cluster]func(plan.Ref) why.Answer{},
 	}
 	// What may exist of the first kinds has a stand-in.
 	known := []string{"Node", "ServiceAccount", "PriorityClass", "RuntimeClass", "PersistentVolume"}
@@ -120,6 +124,9 @@ func (p *Player) emptyScene(members []*member) *scene {
 		}
 	}
 	s.cluster.OnNew(s.review)
+	if len(members) > 1 {
+		s.cluster.OnWrite(s.notePod)
+	}
 	return s
 }
 
@@ -389,22 +396,6 @@ func (s *scene) runUntil(limit time.Duration, done func() bool) {
 }
 
 func (s *scene) isCutOff() bool { return s.work > budget+budgetPerObject*s.begin }
-
-// metered returns a planner that counts its work. Of the objects of several workloads, it looks
-// closely only at its own.
-func (s *scene) metered(kind workloads.Kind) workloads.Kind {
-	planner := kind.Plan
-	kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		list := observed.List
-		observed.List = func(kind string) []plan.Object {
-			found := list(kind)
-			s.work += len(found) / len(s.members)
-			return found
-		}
-		return planner(s.planned(workload), observed)
-	}
-	return kind
-}
 
 // settle lets time pass until nothing happens any more. Containers that restart, and what their
 // states change in the status of others, do not count after a while. Pods that are replaced again

@@ -46,8 +46,7 @@ type shortcut struct {
 
 // shortcutFor returns nil for a workload that is played in full. A policy may change the pace.
 func (p *Player) shortcutFor(m *member) *shortcut {
-	isCustom := slices.ContainsFunc(p.Options.Kinds, func(kind workloads.Kind) bool { return kind.Name == m.Ref.Kind })
-	if m.Desired == nil || isCustom || m.Desired.GetAnnotations()[workloads.PolicyAnnotation] != "" {
+	if m.Desired == nil || p.isCustom(m.Ref.Kind) || m.Desired.GetAnnotations()[workloads.PolicyAnnotation] != "" {
 		return nil
 	}
 	switch workload := m.Desired.(type) {

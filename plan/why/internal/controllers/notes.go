@@ -73,7 +73,8 @@ func WhyAddressIsWrong(cluster *subject.Cluster, workload plan.Object) *finding.
 // WhyServiceFails says that a Service of the workload sends no traffic to its pods.
 func WhyServiceFails(cluster *subject.Cluster, workload plan.Object) *finding.Finding {
 	all := network.BackendsIn(cluster, workload.GetNamespace())
-	own := slices.IndexFunc(all, func(b network.Backend) bool { return b.Object == workload })
+	isOwn := func(b network.Backend) bool { return b.Object == workload }
+	own := slices.IndexFunc(all, isOwn)
 	for _, service := range objects.OfType[*corev1.Service](cluster.List("Service", workload.GetNamespace())) {
 		if own < 0 || !endpoints.HasSelector(service) {
 			continue
@@ -81,7 +82,7 @@ func WhyServiceFails(cluster *subject.Cluster, workload plan.Object) *finding.Fi
 		s := network.PathOf(cluster, service)
 		var found *finding.Finding
 		switch {
-		case all[own].IsBehind(service):
+		case slices.ContainsFunc(s.Behind, isOwn):
 			if wrongPort, isCertain := s.WhyWrongPort(); isCertain {
 				found = wrongPort
 			} else if found = network.WhyNoTraffic(cluster, service); found != nil && found.Transient {

@@ -275,18 +275,40 @@ func TimesSeen(event *corev1.Event) int32 {
 
 // PlanAt plans a workload as its controller does at some time.
 func PlanAt(cluster *Cluster, workload plan.Object, now time.Time) (workloads.Result, error) {
-	kind, _ := workloads.Find(plan.RefTo(workload).Kind)
-	for _, withPolicy := range cluster.Planners {
-		if withPolicy.Name == kind.Name {
-			kind = withPolicy
-		}
-	}
-	return kind.Plan(workload, workloads.Observed{Now: now, List: func(kind string) []plan.Object {
+	list := func(kind string) []plan.Object {
 		if kind == "Node" {
 			return cluster.Nodes()
 		}
 		return cluster.List(kind, workload.GetNamespace())
+	}
+	kind, _ := workloads.Find(plan.RefTo(workload).Kind)
+	isCustom := false
+	for _, withPolicy := range cluster.Planners {
+		if withPolicy.Name == kind.Name {
+			kind, isCustom = withPolicy, true
+		}
+	}
+	podsOf := func(uid types.UID) []plan.Object { return cluster.podsByController(workload.GetNamespace())[uid] }
+	return kind.Plan(workload, workloads.Observed{Now: now, List: func(kind string) []plan.Object {
+		if kind == "Pod" && !isCustom {
+			if found, ok := objects.PodsFor(workload, list, podsOf); ok {
+				return found
+			}
+		}
+		return list(kind)
 	}})
+}
+
+func (cluster *Cluster) podsByController(namespace string) map[types.UID][]plan.Object {
+	type podsIn string
+	return Memo(cluster, podsIn(namespace), func() map[types.UID][]plan.Object {
+		found := map[types.UID][]plan.Object{}
+		for _, pod := range cluster.List("Pod", namespace) {
+			controller := objects.ControllerOf(pod)
+			found[controller] = append(found[controller], pod)
+		}
+		return found
+	})
 }
 
 // Typed returns the objects as a Go type. Those that were read from a file may have none.
