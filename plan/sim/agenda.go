@@ -133,17 +133,18 @@ func (c *Cluster) unsettleBudgets(a agenda, w Write) {
 	if a[kind] == nil || namespace == "" || !isPod && w.Verb == "update-status" {
 		return
 	}
+	isRelabeled := w.Before != nil && !maps.Equal(w.Before.GetLabels(), w.Object().GetLabels())
 	for _, budget := range c.server.List(kind, namespace) {
-		if !isPod || maySelect(budget, w.Before) || maySelect(budget, w.After) {
+		if !isPod || maySelect(budget, w.Object()) || isRelabeled && maySelect(budget, w.Before) {
 			a.add(kind, budget)
 		}
 	}
 }
 
-// maySelect reports whether a budget may select a pod, which may be nil.
+// maySelect reports whether a budget may select a pod.
 func maySelect(budget, pod plan.Object) bool {
 	typed, isTyped := budget.(*policyv1.PodDisruptionBudget)
-	return pod != nil && (!isTyped || scheduling.MaySelect(typed, pod.(*corev1.Pod)))
+	return !isTyped || scheduling.MaySelect(typed, pod.(*corev1.Pod))
 }
 
 func unsettleVolumes(a agenda, w Write) {

@@ -105,7 +105,7 @@ func (k *Kubelets) planPod(
 		return nil, never
 	}
 	if !isAdmitted(pod) {
-		if reason, message := reject(pod, node, cluster.PodsOn(node.Name)); reason != "" {
+		if reason, message := reject(pod, node, cluster); reason != "" {
 			return []plan.Action{updateStatus(pod, func(after *corev1.Pod) {
 				fail(&after.Status, now, reason, "Pod was rejected: "+message)
 			})}, never
@@ -267,9 +267,13 @@ func areClaimsBound(claims []scheduling.Claim) bool {
 	return !slices.ContainsFunc(claims, func(claim scheduling.Claim) bool { return !claim.IsBound() })
 }
 
-// reject returns why a kubelet does not admit a new pod. Others are the pods of its node.
-func reject(pod *corev1.Pod, node *corev1.Node, others []*corev1.Pod) (reason, message string) {
-	admitted := slices.DeleteFunc(others, func(other *corev1.Pod) bool { return !isAdmitted(other) })
+// reject returns why a kubelet does not admit a new pod.
+func reject(pod *corev1.Pod, node *corev1.Node, cluster *scheduling.Cluster) (reason, message string) {
+	var admitted []*corev1.Pod
+	// A node with room for all may have thousands of pods, and only their ports can be in the way.
+	if node.Status.Allocatable != nil || len(HostPorts(pod)) > 0 {
+		admitted = slices.DeleteFunc(cluster.PodsOn(node.Name), func(other *corev1.Pod) bool { return !isAdmitted(other) })
+	}
 	if reason, refusal := scheduling.KubeletRefusal(pod, node, admitted); refusal != nil {
 		return reason, refusal.Message
 	}
