@@ -147,9 +147,12 @@ func (p *Player) concerns(members []*member) func(neighbor) bool {
 	return func(pod neighbor) bool {
 		isShared := func(claim string) bool { return hasClaims || claims[pod.Namespace+"/"+claim] }
 		isSelected := func(set labels.Set) bool { return selects(pod.selectors, set) }
-		return quotas[pod.Namespace] || mayPreempt && ptr.Deref(pod.Spec.Priority, 0) < priority ||
+		// The first half of each condition does not touch the pod, which is slow among thousands.
+		return len(quotas) > 0 && quotas[pod.Namespace] ||
+			mayPreempt && ptr.Deref(pod.Spec.Priority, 0) < priority ||
 			hasPorts && pod.hasPorts || hasDevices && pod.hasDevices || slices.ContainsFunc(pod.claims, isShared) ||
-			selects(selectors, pod.Labels) || pod.selectors != nil && slices.ContainsFunc(podLabels, isSelected)
+			selectors != nil && selects(selectors, pod.Labels) ||
+			pod.selectors != nil && slices.ContainsFunc(podLabels, isSelected)
 	}
 }
 

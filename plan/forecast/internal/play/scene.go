@@ -356,12 +356,14 @@ func (s *scene) changes() map[plan.Ref]plan.Object {
 			changes[world.KeyOf(obj)] = nil
 		}
 	}
+	var previous plan.Object
 	for _, obj := range all(state) {
 		key := world.KeyOf(obj)
 		before, _ := s.loaded.Get(plan.RefTo(obj))
 		isDistorted := s.bystanders[obj.GetUID()] != nil || key.Kind == "Node" && len(s.members) > 0
 		if before != obj && !isDistorted && !s.standIns[key] {
-			changes[key] = obj
+			objects.Share(obj, previous) // the world keeps them, and the scene has ended
+			changes[key], previous = obj, obj
 		}
 	}
 	s.noteUIDs(all(state))
