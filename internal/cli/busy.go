@@ -29,34 +29,44 @@ func (p program) busy(work, units string) (m *meter, done func()) {
 	if p.terminal == nil {
 		return m, func() {}
 	}
-	stop, stopped := make(chan struct{}), make(chan struct{})
+	began, isShown := time.Now(), false
+	stop := every(quiet/4, func() {
+		if time.Since(began) < quiet {
+			return
+		}
+		isShown = true
+		line := fmt.Sprintf("%s: %.0f s", work, time.Since(began).Seconds())
+		if total := m.total.Load(); total > 0 {
+			line += fmt.Sprintf(", %d of %d %s", m.done.Load(), total, units)
+		}
+		fmt.Fprintf(p.terminal, "\r\x1b[K%s", line)
+	})
+	return m, func() {
+		stop()
+		if isShown {
+			fmt.Fprint(p.terminal, "\r\x1b[K")
+		}
+	}
+}
+
+// every calls a function in the background. After stop has returned, there is no further call.
+func every(period time.Duration, call func()) (stop func()) {
+	stopping, stopped := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(stopped)
-		began, ticker := time.Now(), time.NewTicker(quiet/4)
+		ticker := time.NewTicker(period)
 		defer ticker.Stop()
-		isShown := false
 		for {
 			select {
-			case <-stop:
-				if isShown {
-					fmt.Fprint(p.terminal, "\r\x1b[K")
-				}
+			case <-stopping:
 				return
 			case <-ticker.C:
+				call()
 			}
-			if time.Since(began) < quiet {
-				continue
-			}
-			isShown = true
-			line := fmt.Sprintf("%s: %.0f s", work, time.Since(began).Seconds())
-			if total := m.total.Load(); total > 0 {
-				line += fmt.Sprintf(", %d of %d %s", m.done.Load(), total, units)
-			}
-			fmt.Fprintf(p.terminal, "\r\x1b[K%s", line)
 		}
 	}()
-	return m, func() {
-		close(stop)
+	return func() {
+		close(stopping)
 		<-stopped
 	}
 }

@@ -48,9 +48,6 @@ func (p program) readChange(o previewOptions) (*change, error) {
 	if err = errors.Join(err, errPrevious); err != nil {
 		return nil, err
 	}
-	if len(c.items) > manyManifests {
-		allowGrowth(growthInSimulation)
-	}
 	if len(c.items) == 0 {
 		return nil, fmt.Errorf("%s contains no objects: check whether the command that renders the manifests has failed", strings.Join(o.manifests, ", "))
 	}

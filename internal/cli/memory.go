@@ -15,6 +15,10 @@ import (
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
 )
 
+// The Go runtime reserves addresses in arenas of 64 MiB. The first arena has room for a small
+// input. The spare addresses suffice for the next arena and a thread, until the guard looks again.
+const leastRoom, spareAddresses = 48 << 20, 160 << 20
+
 // guardMemory ends the process with a clear message before it runs out of memory. Otherwise the Go
 // runtime prints a trace, or the kernel kills the process without a word.
 func guardMemory(stderr io.Writer) {
@@ -24,88 +28,106 @@ func guardMemory(stderr io.Writer) {
 	}
 	// The garbage collector works harder before the guard gives up.
 	debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), available/100*80))
+	hasUlimit := freeAddresses(os.ReadFile) != math.MaxInt64
 	check := func(more int64) {
-		used := []metrics.Sample{{Name: "/memory/classes/total:bytes"}}
-		metrics.Read(used)
-		if int64(used[0].Value.Uint64())+more > available/100*92 {
+		used, room := readMetric("/memory/classes/total:bytes"), available
+		if hasUlimit { // each new thread takes addresses too, which are no part of the heap
+			room = min(room, max(used+freeAddresses(os.ReadFile)-spareAddresses, leastRoom))
+		}
+		if used+more > room/100*92 {
 			fmt.Fprintf(stderr, "kubeplan: the input does not fit into the %d MiB of memory that are available: "+
-				"read fewer namespaces or kinds, or use a machine with more memory\n", available>>20)
+				"read fewer namespaces or kinds, or use a machine with more memory\n", room>>20)
 			os.Exit(exitError)
 		}
 	}
 	manifest.BeforeAllocating = check
-	go func() {
-		for range time.Tick(20 * time.Millisecond) {
-			check(0)
-		}
-	}()
+	every(20*time.Millisecond, func() { check(0) })
 }
 
-// By how many percent the heap may grow before garbage is collected. Go's default is 100.
-const (
-	growthWhileReading  = 25  // nearly all objects of a dump stay in use
-	growthBesideDump    = 50  // most answers need little more than the dump
-	growthInSimulation  = 125 // a simulation of many workloads makes much garbage
-	growthInSmallChange = 400 // the same, and a chart needs little memory
-)
-
-// Above these sizes, memory matters more than time.
-const manyBytes, manyManifests = 16 << 20, 300
-
-// allowGrowth sets how often garbage is collected, unless the user has done so.
-func allowGrowth(percent int) (restore func()) {
-	if os.Getenv("GOGC") != "" {
-		return func() {}
-	}
-	before := debug.SetGCPercent(percent)
-	return func() { debug.SetGCPercent(before) }
-}
-
-// saveMemory collects garbage more often if the inputs are large. Call its result when the objects
-// are decoded, and their text is no longer in use.
+// saveMemory collects garbage more often if the inputs are large. By default the heap grows to
+// twice what is in use, and nearly all objects of a dump stay in use. Call the result when the
+// objects are decoded, and their text is no longer in use.
 func saveMemory(inputs []manifest.Input) (afterReading func()) {
 	size := 0
 	for _, input := range inputs {
 		size += len(input.Data)
 	}
-	if size < manyBytes {
+	if size < 16<<20 || os.Getenv("GOGC") != "" {
 		return func() {}
 	}
-	allowGrowth(growthWhileReading)
+	debug.SetGCPercent(25)
 	return func() {
 		runtime.GC() // otherwise the text counts toward the next limit
-		allowGrowth(growthBesideDump)
+		debug.SetGCPercent(50)
 	}
+}
+
+// saveTime collects garbage less often, until done is called. A simulation of many workloads makes
+// much garbage. A small heap may grow to five times what is in use, and a large one to a little
+// more than twice.
+func saveTime() (done func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	const smallHeap, leastGrowth, mostGrowth = 210 << 20, 120, 400 // bytes, and percent
+	before, percent := debug.SetGCPercent(leastGrowth), leastGrowth
+	adjust := func() {
+		live := max(1, readMetric("/gc/heap/live:bytes"))
+		if next := int(min(max(100*(smallHeap-live)/live, leastGrowth), mostGrowth)); next != percent {
+			percent = next
+			debug.SetGCPercent(percent)
+		}
+	}
+	adjust()
+	stop := every(50*time.Millisecond, adjust)
+	return func() {
+		stop()
+		debug.SetGCPercent(before)
+	}
+}
+
+func readMetric(name string) int64 {
+	sample := []metrics.Sample{{Name: name}}
+	metrics.Read(sample)
+	return int64(sample[0].Value.Uint64())
 }
 
 // availableMemory returns how many bytes the process may still take: the least of what the machine,
 // the container and "ulimit -v" allow. Only Linux tells that in files. Other systems swap.
 func availableMemory(readFile func(string) ([]byte, error)) int64 {
-	number := func(file, label string) (int64, bool) {
-		data, _ := readFile(file)
-		match := regexp.MustCompile(`(?m)^` + label + `\s*(\d+)( kB)?`).FindSubmatch(data)
-		if match == nil {
-			return 0, false
-		}
-		value, err := strconv.ParseInt(string(match[1]), 10, 64)
-		if match[2] != nil {
-			value <<= 10
-		}
-		return value, err == nil
-	}
-	available := int64(math.MaxInt64)
-	if free, ok := number("/proc/meminfo", "MemAvailable:"); ok {
-		swap, _ := number("/proc/meminfo", "SwapFree:")
-		available = free + swap
+	available := max(freeAddresses(readFile), leastRoom)
+	if free, ok := numberIn(readFile, "/proc/meminfo", "MemAvailable:"); ok {
+		swap, _ := numberIn(readFile, "/proc/meminfo", "SwapFree:")
+		available = min(available, free+swap)
 	}
 	for _, file := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
-		if limit, ok := number(file, ""); ok {
+		if limit, ok := numberIn(readFile, file, ""); ok {
 			available = min(available, limit)
 		}
 	}
-	if limit, ok := number("/proc/self/limits", "Max address space"); ok {
-		reserved, _ := number("/proc/self/status", "VmSize:") // the runtime reserves about 1 GiB at its start
-		available = min(available, max(limit-reserved, 64<<20))
-	}
 	return available
+}
+
+// freeAddresses returns what "ulimit -v" leaves. The runtime reserves about 1 GiB at its start.
+func freeAddresses(readFile func(string) ([]byte, error)) int64 {
+	limit, ok := numberIn(readFile, "/proc/self/limits", "Max address space")
+	if !ok {
+		return math.MaxInt64
+	}
+	reserved, _ := numberIn(readFile, "/proc/self/status", "VmSize:")
+	return limit - reserved
+}
+
+// numberIn returns the number of bytes that follows a label at the start of a line.
+func numberIn(readFile func(string) ([]byte, error), file, label string) (int64, bool) {
+	data, _ := readFile(file)
+	match := regexp.MustCompile(`(?m)^` + label + `\s*(\d+)( kB)?`).FindSubmatch(data)
+	if match == nil {
+		return 0, false
+	}
+	value, err := strconv.ParseInt(string(match[1]), 10, 64)
+	if match[2] != nil {
+		value <<= 10
+	}
+	return value, err == nil
 }

@@ -28,7 +28,7 @@ func (p program) preview(o previewOptions) (int, error) {
 		return p.previewDemo(o)
 	}
 	if len(o.base) > 0 {
-		defer allowGrowth(growthInSmallChange)()
+		defer saveTime()()
 	}
 	c, err := p.readChange(o)
 	if err != nil {
