@@ -33,7 +33,8 @@ func TestIncomplete(t *testing.T) {
 		status := p.run(append([]string{"preview", "-f", "-", "--base", base}, strings.Fields(test.args)...))
 		output := stdout.String() + stderr.String()
 		if status != test.status || !strings.Contains(output, test.want) || strings.Contains(output, test.never) {
-			t.Errorf("%s: exit %d, want %d and %q without %q\n%s", test.args, status, test.status, test.want, test.never, output)
+			t.Errorf("%s: exit %d, want %d and %q without %q\n%s",
+				test.args, status, test.status, test.want, test.never, output)
 		}
 	}
 }

@@ -43,7 +43,8 @@ func Of(service *corev1.Service, all []*corev1.Pod) (found []Endpoint) {
 		if !state.isListed {
 			continue
 		}
-		endpoint := Endpoint{Pod: pod, Ready: state.IsReadyFor(service), Serving: state.isServing, Terminating: state.isTerminating}
+		endpoint := Endpoint{Pod: pod, Serving: state.isServing, Terminating: state.isTerminating}
+		endpoint.Ready = state.IsReadyFor(service)
 		for _, port := range service.Spec.Ports {
 			if number, exists := TargetPort(port, &pod.Spec); exists {
 				endpoint.Ports = append(endpoint.Ports, Port{Name: port.Name, Protocol: Protocol(port.Protocol), Number: number})

@@ -139,7 +139,9 @@ func hasStarted(pod *corev1.Pod) bool {
 func (k *Kubelets) network() string { return cmp.Or(k.Network, "10.244") }
 
 // status returns the status of a pod at a time, and when it changes next.
-func (k *Kubelets) status(pod *corev1.Pod, node *corev1.Node, isTaken func(address string) bool, now time.Time) (corev1.PodStatus, time.Time) {
+func (k *Kubelets) status(
+	pod *corev1.Pod, node *corev1.Node, isTaken func(address string) bool, now time.Time,
+) (corev1.PodStatus, time.Time) {
 	status := *pod.Status.DeepCopy()
 	if len(status.ContainerStatuses) == 0 {
 		status.PodIP = k.freeAddress(isTaken)
@@ -272,7 +274,8 @@ func reject(pod *corev1.Pod, node *corev1.Node, cluster *scheduling.Cluster) (re
 	var admitted []*corev1.Pod
 	// A node with room for all may have thousands of pods, and only their ports can be in the way.
 	if node.Status.Allocatable != nil || len(HostPorts(pod)) > 0 {
-		admitted = slices.DeleteFunc(cluster.PodsOn(node.Name), func(other *corev1.Pod) bool { return !isAdmitted(other) })
+		isNew := func(other *corev1.Pod) bool { return !isAdmitted(other) }
+		admitted = slices.DeleteFunc(cluster.PodsOn(node.Name), isNew)
 	}
 	if reason, refusal := scheduling.KubeletRefusal(pod, node, admitted); refusal != nil {
 		return reason, refusal.Message

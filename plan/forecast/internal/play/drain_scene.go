@@ -84,7 +84,8 @@ func newDrain(p *Player, nodes []string, moving []*corev1.Pod) (*drain, error) {
 	}
 	concerns := p.concerns(all)
 	var err error
-	if d.scene, err = p.newScene(all, func(pod neighbor) bool { return isInvolved[pod.UID] || concerns(pod) }); err != nil {
+	d.scene, err = p.newScene(all, func(pod neighbor) bool { return isInvolved[pod.UID] || concerns(pod) })
+	if err != nil {
 		return nil, err
 	}
 	for _, c := range d.copies {

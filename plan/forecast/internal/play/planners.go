@@ -29,8 +29,8 @@ func (s *scene) metered(kind workloads.Kind) workloads.Kind {
 		}
 		result, err := planner(s.planned(workload), observed)
 		if isNarrow {
-			// The host repeats a plan that waits after each write in the namespace, since it may wait
-			// for another workload. This plan has seen no other workload.
+			// The host repeats a plan that waits after each write in the namespace, since it may
+			// wait for another workload. This plan has seen no other workload.
 			result.Actions = slices.DeleteFunc(result.Actions, func(action plan.Action) bool {
 				_, isWait := action.(plan.Wait)
 				return isWait

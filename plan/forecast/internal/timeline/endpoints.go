@@ -206,7 +206,8 @@ type PodWrite struct {
 // PodWrites returns the writes that matter to Services.
 func PodWrites(all []sim.Write) (writes []PodWrite) {
 	add := func(at time.Time, pod *corev1.Pod, state endpoints.State) {
-		writes = append(writes, PodWrite{at, pod.Namespace, pod.Name, pod.Labels, endpoints.ContainerPorts(&pod.Spec), state})
+		ports := endpoints.ContainerPorts(&pod.Spec)
+		writes = append(writes, PodWrite{at, pod.Namespace, pod.Name, pod.Labels, ports, state})
 	}
 	var absent endpoints.State
 	for _, write := range all {
