@@ -15,8 +15,8 @@ import (
 
 // showServices adds the Services that lead to a workload to its pictures.
 func (f *Forecast) showServices(services []check.Followed, workload *play.Outcome) {
-	for _, service := range services {
-		if slices.Contains(service.Behind, workload) {
+	for i := range services {
+		if service := &services[i]; slices.Contains(service.Behind, workload) {
 			f.showEndpoints(service.Traffic)
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// filter says why a node does not take the pod for which the filter was made.
+// filter says why a node does not take the pod for which the filter was made. It may return
+// the same list for several nodes.
 type filter func(*node) []Refusal
 
 // filters are the rules of the scheduler, in its order. Each function looks at the pod once, and

@@ -54,22 +54,24 @@ func targetNodes(f *Fit) filter {
 	if len(targets) == 0 {
 		f.Everywhere = append(f.Everywhere, Refusal{Rule: NodeAffinity, Message: "pod affinity terms conflict"})
 	}
+	refused := []Refusal{{Rule: OtherNode, Message: "node(s) didn't satisfy plugin(s) [NodeAffinity]"}}
 	return func(n *node) []Refusal {
 		if slices.Contains(targets, n.Name) {
 			return nil
 		}
-		return []Refusal{{Rule: OtherNode, Message: "node(s) didn't satisfy plugin(s) [NodeAffinity]"}}
+		return refused
 	}
 }
 
 var cordon = corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
 
 func cordons(f *Fit) filter {
+	refused := []Refusal{{Rule: Cordoned, Message: "node(s) were unschedulable"}}
 	return func(n *node) []Refusal {
 		if !n.Spec.Unschedulable || nodematch.Toleration(&f.pod.Spec, &cordon) != nil {
 			return nil
 		}
-		return []Refusal{{Rule: Cordoned, Message: "node(s) were unschedulable"}}
+		return refused
 	}
 }
 

@@ -88,7 +88,7 @@ func losses(lost []play.Departure) (found finding.List) {
 func followEvictions(d *play.Drained) *serviceCheck {
 	c := &serviceCheck{isDrain: true, isLost: map[plan.Ref]bool{}}
 	for _, m := range d.Workloads {
-		c.members = append(c.members, m.Outcome)
+		c.addMember(m.Outcome)
 	}
 	for _, namespace := range evictedFrom(d) {
 		if !d.IsCutOff && len(d.Current.List("Service", namespace)) > 0 {

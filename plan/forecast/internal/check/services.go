@@ -35,7 +35,7 @@ import (
 // endpoint before is no finding: the change cannot have broken it.
 type serviceCheck struct {
 	timeline.History
-	members      []*play.Outcome
+	members      map[string][]*play.Outcome // by namespace
 	minAvailable *intstr.IntOrString
 	isDrain      bool
 	// unsimulated are the new objects of the change that may bring pods: custom resources and pods.
@@ -63,7 +63,7 @@ func checkServices(p *change) finding.List { return p.services.found }
 func followServices(p *apply.Result, minAvailable *intstr.IntOrString) *serviceCheck {
 	c := &serviceCheck{isLost: map[plan.Ref]bool{}, History: p.Main, minAvailable: minAvailable}
 	for _, m := range p.Rollouts {
-		c.members = append(c.members, m.Outcome)
+		c.addMember(m.Outcome)
 	}
 	for _, step := range p.Release.Steps {
 		_, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind)
@@ -77,6 +77,13 @@ func followServices(p *apply.Result, minAvailable *intstr.IntOrString) *serviceC
 		c.checkIngressesIn(namespace, func(ref plan.Ref) bool { return p.Deleted[release.Key(ref)] || p.HasAll("Service", namespace) })
 	}
 	return c
+}
+
+func (c *serviceCheck) addMember(m *play.Outcome) {
+	if c.members == nil {
+		c.members = map[string][]*play.Outcome{}
+	}
+	c.members[m.Ref.Namespace] = append(c.members[m.Ref.Namespace], m)
 }
 
 func serviceIn(cluster *snapshot.Cluster, namespace, name string) *corev1.Service {
@@ -162,7 +169,8 @@ func (c *serviceCheck) judge(t timeline.Traffic, object plan.Ref, subject string
 	if t.Before == 0 || t.IsSteady() {
 		return
 	}
-	behind := slices.DeleteFunc(slices.Clone(c.members), func(m *play.Outcome) bool { return !isBehind(m, t) })
+	nearby := slices.Clone(c.members[t.Service.Namespace])
+	behind := slices.DeleteFunc(nearby, func(m *play.Outcome) bool { return !isBehind(m, t) })
 	if unknown := c.unknownAbout(t, behind); unknown != "" {
 		c.found.NotChecked("whether %s keeps its ready endpoints. %s", object, unknown)
 		return
@@ -234,9 +242,9 @@ func allEndpoints(number int) string {
 	return fmt.Sprintf("all of its %d ready endpoints", number)
 }
 
-// isBehind reports whether pods of the workload are endpoints at any time.
+// isBehind reports whether pods of a workload in the same namespace are endpoints at any time.
 func isBehind(m *play.Outcome, t timeline.Traffic) bool {
-	return m.Ref.Namespace == t.Service.Namespace && slices.ContainsFunc(m.Lives, func(l timeline.Life) bool { return t.Pods[l.Pod] })
+	return slices.ContainsFunc(m.Lives, func(l timeline.Life) bool { return t.Pods[l.Pod] })
 }
 
 // unknownAbout says why the simulation cannot tell what becomes of the endpoints.
