@@ -33,8 +33,8 @@ type Policy struct {
 	// Burst is the maximum number of pods that a plan creates or deletes. 0 means 500.
 	Burst int `json:"burst,omitempty"`
 	// ScaleDown says which of the healthy pods are deleted first. Empty means the order of
-	// Kubernetes. It chooses only among pods that are equal in being scheduled, being ready and their
-	// deletion cost, and counts only the pods of this ReplicaSet.
+	// Kubernetes. It chooses only among pods that are equal in being scheduled, being ready and
+	// their deletion cost, and counts only the pods of this ReplicaSet.
 	ScaleDown ScaleDown `json:"scaleDown,omitempty"`
 }
 

@@ -43,8 +43,8 @@ func calculateStatus(set statefulSet, found observedPods, history revisionHistor
 		report(corev1.ConditionTrue, "RecreateInProgress", "Deleting old revision pods")
 		return status
 	}
-	// An update can begin and end in one plan, for example without pods. It then passes through both
-	// values, as in Kubernetes, so lastTransitionTime says when the last update ended.
+	// An update can begin and end in one plan, for example without pods. It then passes through
+	// both values, as in Kubernetes, so lastTransitionTime says when the last update ended.
 	if isUpdating {
 		report(corev1.ConditionTrue, "RecreateInProgress", "Waiting for new-revision pods to be created")
 	}

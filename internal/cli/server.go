@@ -123,7 +123,8 @@ func (c *change) attemptFor(r *release.Release, step *release.Step) *attempt {
 	return a
 }
 
-// isRedefined reports whether the release changes the CustomResourceDefinition of an object in time.
+// isRedefined reports whether the release changes the CustomResourceDefinition of an object in
+// time.
 func isRedefined(r *release.Release, step *release.Step) bool {
 	return slices.ContainsFunc(r.Steps, func(other *release.Step) bool {
 		return other.Defines(step.Ref) && other.ChangesContent() && (!r.IsCertain || other.Precedes(step))

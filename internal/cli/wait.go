@@ -19,8 +19,8 @@ import (
 // their status, and wait_verdicts.go decides when to give up, with the periods of package grace.
 
 const (
-	// toAppear is how long a workload may be missing at first, and how long a cluster that has never
-	// answered may be away. After that, the name or the kubeconfig is probably wrong.
+	// toAppear is how long a workload may be missing at first, and how long a cluster that has
+	// never answered may be away. After that, the name or the kubeconfig is probably wrong.
 	toAppear = time.Minute
 	// toAuthorize is how long the API server may refuse a user whom it has accepted before. It does
 	// so while it starts. After that, the token has expired or the permission is gone.

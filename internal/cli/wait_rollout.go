@@ -55,7 +55,8 @@ func (w *waiter) update(ref plan.Ref, workload plan.Object) {
 		r = w.newRollout(ref)
 		w.say(r, "status", "was deleted and created again")
 	}
-	// ttlSecondsAfterFinished removes a Job, and a release may remove a workload that has its labels.
+	// ttlSecondsAfterFinished removes a Job, and a release may remove a workload that has its
+	// labels.
 	mayLeave := r.isDone && (ref.Kind == "Job" || w.options.selector != "")
 	if mayLeave && (workload == nil || workload.GetDeletionTimestamp() != nil) {
 		return

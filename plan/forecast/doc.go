@@ -53,17 +53,18 @@
 // # Deploy tools
 //
 // A hook is deleted and created again, unless its delete policy says otherwise. If a pre hook, a
-// sync wave or an object fails, the other forecasts show what happens once it is fixed. Test, delete
-// and rollback hooks do not run. With a base, the hooks of the last release are assumed to have
-// succeeded, and an object that only the change has is assumed not to exist.
+// sync wave or an object fails, the other forecasts show what happens once it is fixed. Test,
+// delete and rollback hooks do not run. With a base, the hooks of the last release are assumed to
+// have succeeded, and an object that only the change has is assumed not to exist.
 //
-// A client-side apply removes a field that the last manifest had, and a server-side apply removes it
-// if no other manager owns it. Without [Change.Previous], managedFields show these fields, except
-// those that another client has changed after a client-side apply. A key that is dropped from the
-// stringData of a Secret counts as removed, although it stays until the Secret is created again.
+// A client-side apply removes a field that the last manifest had, and a server-side apply removes
+// it if no other manager owns it. Without [Change.Previous], managedFields show these fields,
+// except those that another client has changed after a client-side apply. A key that is dropped
+// from the stringData of a Secret counts as removed, although it stays until the Secret is created
+// again.
 //
-// A dry run sees the old cluster. Its refusal does not count if the change first modifies the cause,
-// such as a quota or a policy.
+// A dry run sees the old cluster. Its refusal does not count if the change first modifies the
+// cause, such as a quota or a policy.
 //
 // # Services
 //

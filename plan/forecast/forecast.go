@@ -80,8 +80,8 @@ type Options struct {
 	Within       time.Duration
 
 	// These are for drains. OneByOne: each node is back before the next one is drained, as in an
-	// upgrade. Force and DeleteEmptyDirData are the flags of kubectl drain, which otherwise leaves a
-	// node as it is if it has pods without a controller, or with an emptyDir.
+	// upgrade. Force and DeleteEmptyDirData are the flags of kubectl drain, which otherwise leaves
+	// a node as it is if it has pods without a controller, or with an emptyDir.
 	OneByOne, Force, DeleteEmptyDirData bool
 
 	// Progress is told how many of the pods have been simulated. The count starts again for each

@@ -108,7 +108,8 @@ func (s Subject) checkArguments(t *rapid.T) {
 	for i, obj := range objects {
 		before[i] = copyObject(obj)
 	}
-	// All of this stays in use until the plan is made: the plan cannot get the same memory by chance.
+	// All of this stays in use until the plan is made: the plan cannot get the same memory by
+	// chance.
 	for _, input := range []any{objects, at.Undone, at.Memory} {
 		addresses(reflect.ValueOf(input), func(address uintptr) { known[address] = true })
 	}

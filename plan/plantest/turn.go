@@ -70,7 +70,8 @@ type turn struct {
 	fate func(plan.Action) fate
 	// step is asked after each write of the plan, with the cluster before and now. It may be nil.
 	step func(before, after Snapshot) error
-	// check is asked about the plan, unless an earlier plan has left something undone. It may be nil.
+	// check is asked about the plan, unless an earlier plan has left something undone. It may be
+	// nil.
 	check planCheck
 	// retries is Subject.Retries.
 	retries bool

@@ -67,8 +67,8 @@ func Owns(manager metav1.ManagedFieldsEntry, path ...string) bool {
 // Conflict is a field that a server-side apply would change, and the other manager that owns it.
 type Conflict struct{ Path, Manager string }
 
-// Conflicts returns the conflicts of a manifest with a stored object. A field is excused if the last
-// argument has its stored value.
+// Conflicts returns the conflicts of a manifest with a stored object. A field is excused if the
+// last argument has its stored value.
 func Conflicts(stored plan.Object, isOwn func(metav1.ManagedFieldsEntry) bool, manifest, excused map[string]any) (found []Conflict) {
 	current, _ := asJSON(stored) // both were read from JSON
 	applied, _ := asJSON(manifest)

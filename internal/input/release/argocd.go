@@ -77,8 +77,8 @@ func (argoCD) takesOver(_ *Step, entry metav1.ManagedFieldsEntry) bool {
 	return isClientSideApply(entry)
 }
 
-// argoPhases reads the hook annotation of Helm only if there is none of Argo CD. Argo CD cannot tell
-// an installation from an upgrade.
+// argoPhases reads the hook annotation of Helm only if there is none of Argo CD. Argo CD cannot
+// tell an installation from an upgrade.
 func argoPhases(obj metav1.Object) (isBefore, isDuring, isAfter bool) {
 	if phases := listed(obj, argoHook); len(phases) > 0 {
 		return hasAny(phases, "PreSync"), hasAny(phases, "Sync"), hasAny(phases, "PostSync")

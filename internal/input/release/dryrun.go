@@ -63,8 +63,9 @@ func hasNamedWebhook(s *Step, refusal string, _ plan.Object) bool {
 	return strings.Contains(string(data), name[1])
 }
 
-// Lifter returns the step that may remove the cause of a refusal in time, or nil. The refused object
-// is that of a step. If the step is nil, a controller creates the object, and tries it again.
+// Lifter returns the step that may remove the cause of a refusal in time, or nil. The refused
+// object is that of a step. If the step is nil, a controller creates the object, and tries it
+// again.
 func (r *Release) Lifter(refusal string, refused plan.Object, step *Step) *Step {
 	governs := func(s *Step) bool {
 		rule := governors[s.Ref.Kind]
@@ -72,7 +73,8 @@ func (r *Release) Lifter(refusal string, refused plan.Object, step *Step) *Step 
 	}
 	for _, s := range r.Steps {
 		isMissing := s.Ref.Name != "" && strings.Contains(refusal, strconv.Quote(s.Ref.Name)+" not found")
-		// A namespace governs by its labels, and a webhook that is down may come up with the release.
+		// A namespace governs by its labels, and a webhook that is down may come up with the
+		// release.
 		isChanged := s.Ref.Kind == "Namespace" || strings.Contains(refusal, "failed calling webhook")
 		isInTime := s != step && (step == nil || !r.IsCertain || s.Precedes(step))
 		if isInTime && (isMissing && step != nil || governs(s) && (isChanged || s.ChangesContent())) {

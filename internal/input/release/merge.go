@@ -122,7 +122,8 @@ func (s *Step) liveWithDefaults() plan.Object {
 	return set
 }
 
-// lastApplied returns the manifest that kubectl has noted in the live object. Helm does not read it.
+// lastApplied returns the manifest that kubectl has noted in the live object. Helm does not read
+// it.
 func (s *Step) lastApplied() string {
 	if s.Tool.Family == Helm {
 		return ""
@@ -131,7 +132,8 @@ func (s *Step) lastApplied() string {
 }
 
 // keepsRollingUpdate reports whether a server-side apply leaves the defaults of a rolling update in
-// a Deployment, since the tool does not own them. Then the API server refuses the strategy Recreate.
+// a Deployment, since the tool does not own them. Then the API server refuses the strategy
+// Recreate.
 func (s *Step) keepsRollingUpdate(isOwn func(metav1.ManagedFieldsEntry) bool) bool {
 	path := []string{"spec", "strategy", "rollingUpdate"}
 	names := func(manifest *unstructured.Unstructured) bool {

@@ -173,7 +173,8 @@ func belongsToRelease(s *Step) bool {
 // configure says what the tool does with an object.
 func (r *Release) configure(s *Step) {
 	s.Tool, s.IsHook = &r.Tool, r.Tool.IsHook(s.Manifest)
-	// A base has each hook of the kinds that it simulates, and no other. The last release knows better.
+	// A base has each hook of the kinds that it simulates, and no other. The last release knows
+	// better.
 	if s.Previous != nil && s.WasHook() && !isObserved(s) {
 		if !r.Tool.outlives(s.Previous) {
 			s.Live = nil
@@ -214,7 +215,8 @@ func (r *Release) drop(previous []*Step) {
 		if old.Live != nil && !isObserved(old) && r.Tool.IsHook(old.Manifest) && !r.Tool.outlives(old.Manifest) {
 			r.Gone = append(r.Gone, old.Ref)
 		}
-		// Helm does not count hooks as part of a release. So it deletes an object that becomes a hook.
+		// Helm does not count hooks as part of a release. So it deletes an object that becomes a
+		// hook.
 		next := successors[Key(old.Ref)]
 		if old.Ref.Name == "" || r.Tool.IsHook(old.Manifest) || next != nil && (r.Tool.Family != Helm || !next.IsHook) {
 			continue

@@ -27,7 +27,8 @@ func (r *Release) Stamped(s *Step, obj plan.Object) plan.Object {
 	return obj
 }
 
-// stamp returns the value of a label or an annotation in the first object of the release that has it.
+// stamp returns the value of a label or an annotation in the first object of the release that has
+// it.
 func (r *Release) stamp(key string) string {
 	for _, step := range r.Steps {
 		if value := stampOf(step.Live, key); value != "" && (step.Previous != nil || !r.knowsPrevious) {

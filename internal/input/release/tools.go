@@ -37,7 +37,8 @@ type Tool struct {
 	guess           merge
 	manager         string // of a server-side apply
 	forcesConflicts bool
-	// stamps are the labels and annotations that the tool adds, with their values if they are fixed.
+	// stamps are the labels and annotations that the tool adds, with their values if they are
+	// fixed.
 	stamps map[string]string
 	// CreatesNamespace: an option of the tool creates the namespace of the release.
 	CreatesNamespace bool
@@ -48,13 +49,15 @@ type Tool struct {
 
 	// What it refuses.
 
-	// SendsUnknownFields: a client-side merge does not validate, so the API server drops such a field.
+	// SendsUnknownFields: a client-side merge does not validate, so the API server drops such a
+	// field.
 	SendsUnknownFields bool
 	// DropsUnknownFields: the tool converts the built-in kinds to their Go types.
 	DropsUnknownFields bool
 	// RefusesOtherNamespaces: with -n, each object must be in that namespace.
 	RefusesOtherNamespaces bool
-	// ReadsLastRelease: an upgrade fails if the cluster no longer serves a kind of the last release.
+	// ReadsLastRelease: an upgrade fails if the cluster no longer serves a kind of the last
+	// release.
 	ReadsLastRelease bool
 	// refusesForeign: the tool does not adopt an object that exists outside of the release.
 	refusesForeign bool

@@ -49,7 +49,8 @@ func startCluster(t *testing.T) *testenv.Cluster {
 	return c
 }
 
-// jobs ends each Job at once, since Helm waits for its hooks. A Job fails if its ConfigMap is missing.
+// jobs ends each Job at once, since Helm waits for its hooks. A Job fails if its ConfigMap is
+// missing.
 type jobs struct{ client.Client }
 
 func (j jobs) Reconcile(ctx context.Context, job *batchv1.Job) (ctrl.Result, error) {

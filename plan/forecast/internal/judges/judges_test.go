@@ -194,7 +194,8 @@ func (t *trial) state() map[string]*unstructured.Unstructured {
 	return state
 }
 
-// live returns the object of a manifest, or nil. No controller finishes the deletion of a namespace.
+// live returns the object of a manifest, or nil. No controller finishes the deletion of a
+// namespace.
 func (t *trial) live(manifest *unstructured.Unstructured) *unstructured.Unstructured {
 	if manifest == nil {
 		return nil

@@ -21,14 +21,14 @@ import (
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 )
 
-// stateFile is the variable that turns the test program into the tool. The tool then also writes the
-// final state of its simulation into that file.
+// stateFile is the variable that turns the test program into the tool. The tool then also writes
+// the final state of its simulation into that file.
 const stateFile = "KUBEPLAN_JUDGED_STATE"
 
 // finalState is what a simulation has done, by the kinds and names of the objects.
 type finalState struct {
-	// Objects are those of the kinds that the simulation keeps. Of other kinds it knows only whether
-	// it has written or deleted them.
+	// Objects are those of the kinds that the simulation keeps. Of other kinds it knows only
+	// whether it has written or deleted them.
 	Objects   map[string]*unstructured.Unstructured
 	Exists    map[string]bool
 	Recreated []string

@@ -200,7 +200,8 @@ func (s *scene) surroundings(namespaces []string) (all []plan.Object) {
 		var found []plan.Object
 		switch {
 		case kind.Has(kinds.Required) || kind.Name == "Node" || kind.Name == "PersistentVolume": // they are chosen one by one
-		// A capacity is in the namespace of its driver, and a claim of any namespace can hold a device.
+		// A capacity is in the namespace of its driver, and a claim of any namespace can hold a
+		// device.
 		case !kind.Namespaced || kind.Name == "CSIStorageCapacity" || kind.Name == "ResourceClaim":
 			found = s.Current.List(kind.Name, "")
 		default:

@@ -121,7 +121,8 @@ func haltOf(cluster *subject.Cluster, d *appsv1.Deployment) (halt appsv1.Deploym
 	if halt.Reason == revisions.PartitionReason {
 		isCurrent = progress == string(revisions.HeldCondition) || progress == ""
 	}
-	// An abort outlasts the stable ReplicaSet. After a hand-over, the current one would have all pods.
+	// An abort outlasts the stable ReplicaSet. After a hand-over, the current one would have all
+	// pods.
 	isScaledDown := ptr.Deref(current.Spec.Replicas, 1) < ptr.Deref(d.Spec.Replicas, 1)
 	isUnfinished := slices.ContainsFunc(old, hasPods) || halt.Type == revisions.AbortedCondition && isScaledDown
 	if !isCurrent || !isUnfinished {

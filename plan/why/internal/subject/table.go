@@ -35,8 +35,8 @@ type Row struct {
 	reason  reasons.Reason        // unless explain gives another
 	pattern func() *regexp.Regexp // compiled when it is first needed: most programs need none
 	explain func(p Pod, match []string) finding.Finding
-	// transient says that the cause may be gone soon, so it is no problem of a pod that has just been
-	// created.
+	// transient says that the cause may be gone soon, so it is no problem of a pod that has just
+	// been created.
 	transient bool
 	place     string // the file and the line of the row
 }
