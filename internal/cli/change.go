@@ -120,12 +120,13 @@ func (c *change) checkNamespace(namespace string) error {
 	case !slices.ContainsFunc(c.items, isThere):
 		return c.items[first].MoveTo(namespace)
 	case !r.IsCertain:
-		c.notChecked = append(c.notChecked, fmt.Sprintf("whether the change is applied with kubectl -n %s, which refuses %s", namespace, c.items[first].Ref))
+		const note = "whether the change is applied with kubectl -n %s, which refuses %s"
+		c.notChecked = append(c.notChecked, fmt.Sprintf(note, namespace, c.items[first].Ref))
 		return nil
 	}
 	for _, item := range c.items {
 		if isElsewhere(item) {
-			c.Refused[item.Ref] = fmt.Sprintf("with -n %s, kubectl refuses an object of the namespace %s", namespace, item.Ref.Namespace)
+			c.Refused[item.Ref] = "with -n " + namespace + ", kubectl refuses an object of another namespace"
 		}
 	}
 	return nil
@@ -133,7 +134,9 @@ func (c *change) checkNamespace(namespace string) error {
 
 // release returns what the tool does with the manifests.
 func (c *change) release(find func(plan.Ref) plan.Object) (*release.Release, error) {
-	return release.Of(release.Input{ApplyWith: c.ApplyWith, Manifests: c.Manifests, Previous: c.Previous, Origins: c.Origins, Find: find})
+	return release.Of(release.Input{
+		ApplyWith: c.ApplyWith, Manifests: c.Manifests, Previous: c.Previous, Origins: c.Origins, Find: find,
+	})
 }
 
 // asksServer reports whether there is an API server that knows more than the simulation.

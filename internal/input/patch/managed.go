@@ -13,9 +13,12 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
+// Manager reports whether an entry of managedFields belongs to the manager that applies a manifest.
+type Manager func(metav1.ManagedFieldsEntry) bool
+
 // WithoutDropped returns a stored object without the fields that a field manager owns and that its
 // new manifest lacks. As in a server-side apply, a field stays if another manager owns it too.
-func WithoutDropped(stored plan.Object, isOwn func(metav1.ManagedFieldsEntry) bool, manifest []byte, isServerSide bool) (plan.Object, error) {
+func WithoutDropped(stored plan.Object, isOwn Manager, manifest []byte, isServerSide bool) (plan.Object, error) {
 	current, err := asJSON(stored)
 	var applied map[string]any
 	if err := errors.Join(err, json.Unmarshal(manifest, &applied)); err != nil {
@@ -69,7 +72,7 @@ type Conflict struct{ Path, Manager string }
 
 // Conflicts returns the conflicts of a manifest with a stored object. A field is excused if the
 // last argument has its stored value.
-func Conflicts(stored plan.Object, isOwn func(metav1.ManagedFieldsEntry) bool, manifest, excused map[string]any) (found []Conflict) {
+func Conflicts(stored plan.Object, isOwn Manager, manifest, excused map[string]any) (found []Conflict) {
 	current, _ := asJSON(stored) // both were read from JSON
 	applied, _ := asJSON(manifest)
 	for _, entry := range stored.GetManagedFields() {

@@ -104,7 +104,7 @@ func NodePorts(obj plan.Object) (ports []int32) {
 		obj, _ = Decode(written)
 	}
 	service, ok := obj.(*corev1.Service)
-	if !ok || service.Spec.Type != corev1.ServiceTypeNodePort && service.Spec.Type != corev1.ServiceTypeLoadBalancer {
+	if !ok || !HasNodePorts(service) {
 		return nil
 	}
 	for _, port := range service.Spec.Ports {
@@ -113,4 +113,9 @@ func NodePorts(obj plan.Object) (ports []int32) {
 		}
 	}
 	return ports
+}
+
+// HasNodePorts reports whether a Service has a type with node ports.
+func HasNodePorts(service *corev1.Service) bool {
+	return service.Spec.Type == corev1.ServiceTypeNodePort || service.Spec.Type == corev1.ServiceTypeLoadBalancer
 }

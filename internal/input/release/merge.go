@@ -74,7 +74,7 @@ func isClientSideApply(entry metav1.ManagedFieldsEntry) bool {
 	return !isApply(entry) && patch.Owns(entry, "metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 }
 
-func (s *Step) merged(isOwn func(metav1.ManagedFieldsEntry) bool) (plan.Object, error) {
+func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 	if s.Live == nil || s.IsRecreated || s.isReplaced {
 		return Decode(s.Manifest)
 	}
@@ -103,7 +103,8 @@ func (s *Step) merged(isOwn func(metav1.ManagedFieldsEntry) bool) (plan.Object, 
 		return nil, err
 	}
 	obj.SetNamespace(s.Live.GetNamespace())
-	if d, ok := obj.(*appsv1.Deployment); ok && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.keepsRollingUpdate(isOwn) {
+	d, isDeployment := obj.(*appsv1.Deployment)
+	if isDeployment && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.keepsRollingUpdate(isOwn) {
 		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{}
 	}
 	return obj, nil
@@ -134,7 +135,7 @@ func (s *Step) lastApplied() string {
 // keepsRollingUpdate reports whether a server-side apply leaves the defaults of a rolling update in
 // a Deployment, since the tool does not own them. Then the API server refuses the strategy
 // Recreate.
-func (s *Step) keepsRollingUpdate(isOwn func(metav1.ManagedFieldsEntry) bool) bool {
+func (s *Step) keepsRollingUpdate(isOwn patch.Manager) bool {
 	path := []string{"spec", "strategy", "rollingUpdate"}
 	names := func(manifest *unstructured.Unstructured) bool {
 		_, isNamed, _ := unstructured.NestedFieldNoCopy(manifest.Object, path...)
@@ -145,7 +146,8 @@ func (s *Step) keepsRollingUpdate(isOwn func(metav1.ManagedFieldsEntry) bool) bo
 	case s.Manager == "" || live == nil || live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || names(s.Manifest):
 		return false
 	case len(live.ManagedFields) > 0:
-		return !slices.ContainsFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return isOwn(e) && patch.Owns(e, path...) })
+		ownsIt := func(entry metav1.ManagedFieldsEntry) bool { return isOwn(entry) && patch.Owns(entry, path...) }
+		return !slices.ContainsFunc(live.ManagedFields, ownsIt)
 	}
 	return s.Previous != nil && !names(s.Previous)
 }

@@ -84,7 +84,7 @@ func Manifests(r *apply.Request) (found finding.List, invalid map[*release.Step]
 			}
 			own := checkStep(r, step)
 			if onServer != nil {
-				own = withConditions(own, r, step, onServer, onServer.Release.Steps[i])
+				own = withConditions(own, r, onServer, i)
 			}
 			found, invalid[step] = append(found, own...), refusalIn(own) != nil
 		}

@@ -25,7 +25,8 @@ func requestOnServer(r *apply.Request) *apply.Request {
 }
 
 // withConditions corrects the findings of a step by those of the same step on the server.
-func withConditions(found finding.List, r *apply.Request, step *release.Step, onServer *apply.Request, other *release.Step) finding.List {
+func withConditions(found finding.List, r, onServer *apply.Request, index int) finding.List {
+	step, other := r.Release.Steps[index], onServer.Release.Steps[index]
 	own := refusalIn(found)
 	if _, isRefused := r.Refused[release.Key(step.Ref)]; isRefused || own == nil && !step.ChangesContent() {
 		return found

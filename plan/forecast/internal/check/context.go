@@ -56,7 +56,8 @@ func (p *change) withLateNeed(message string, workload plan.Ref) string {
 	}
 	for _, other := range p.Release.Steps {
 		if step := p.Release.Steps[at]; other.Live == nil && step.Blocks(other) && world.Needs(step, other.Ref) {
-			return fmt.Sprintf("%s. %s waits for this workload before it creates %s", strings.TrimSuffix(message, "."), step.Tool.Title, other.Ref)
+			return fmt.Sprintf("%s. %s waits for this workload before it creates %s",
+				strings.TrimSuffix(message, "."), step.Tool.Title, other.Ref)
 		}
 	}
 	return message

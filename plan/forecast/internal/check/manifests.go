@@ -70,7 +70,8 @@ func unknownFields(p *apply.Request, step *release.Step) (found finding.List) {
 	case len(mistakes) == 0:
 		return found
 	case step.Tool.DropsUnknownFields:
-		return append(found, warn(step, reasons.UnknownField, message+". "+step.Tool.Title+" drops a field that it does not know")...)
+		message += ". " + step.Tool.Title + " drops a field that it does not know"
+		return append(found, warn(step, reasons.UnknownField, message)...)
 	case dropsUnknownFields(step):
 		message += ". A field that the API server does not know has no effect, and a server-side apply would refuse it"
 		return append(found, warn(step, reasons.UnknownField, message)...)
@@ -91,7 +92,8 @@ func conflicts(_ *apply.Request, step *release.Step) finding.List {
 	if len(owned) == 0 {
 		return nil
 	}
-	return refuse(step, reasons.FieldConflict, "a server-side apply may not change the fields of other managers: "+words.Some(owned))
+	return refuse(step, reasons.FieldConflict,
+		"a server-side apply may not change the fields of other managers: "+words.Some(owned))
 }
 
 // invalidBeforeTakeover finds a manifest that does not go with the fields of the last manager.
@@ -104,7 +106,8 @@ func invalidBeforeTakeover(_ *apply.Request, step *release.Step) finding.List {
 		return nil
 	}
 	found := refuse(step, reasonOfRefusal(step, err.Error()), err.Error())
-	found[0].Fix = "The fields of the last field manager stay until the first server-side apply has succeeded. Apply the old manifest first."
+	found[0].Fix = "The fields of the last field manager stay until the first server-side apply has succeeded. " +
+		"Apply the old manifest first."
 	return found
 }
 
@@ -138,7 +141,8 @@ var immutable = map[string][]string{
 // changedImmutable compares an object with its old version.
 func changedImmutable(_ *apply.Request, step *release.Step) (found finding.List) {
 	old := step.Previous
-	if _, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind); !isBuiltIn || immutable[step.Ref.Kind] == nil || step.IsRecreated {
+	_, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind)
+	if !isBuiltIn || immutable[step.Ref.Kind] == nil || step.IsRecreated {
 		return nil
 	}
 	if step.Live != nil {
@@ -165,7 +169,8 @@ func changedImmutable(_ *apply.Request, step *release.Step) (found finding.List)
 	case !step.IsForced:
 		return refuse(step, reasons.FieldImmutable, strings.Join(changed, "; "))
 	case step.Ref.Kind == "CustomResourceDefinition":
-		found.Add(finding.Warning, reasons.DataDeleted, step.Ref, "%s. So %s deletes the CustomResourceDefinition and all its custom resources",
+		found.Add(finding.Warning, reasons.DataDeleted, step.Ref,
+			"%s. So %s deletes the CustomResourceDefinition and all its custom resources",
 			strings.Join(changed, "; "), step.Tool.Title).Fix = keepData
 	}
 	return found
@@ -188,7 +193,8 @@ func namedClass(p *apply.Request, step *release.Step) (found finding.List) {
 // gatedStrategy names the conditions of a strategy that most clusters do not have.
 func gatedStrategy(_ *apply.Request, step *release.Step) (found finding.List) {
 	live, isSet := step.Live.(*appsv1.StatefulSet)
-	if isSet && live.Spec.UpdateStrategy.Type != "Recreate" && world.ValueAt(step.Manifest, "spec.updateStrategy.type") == "Recreate" {
+	strategy := world.ValueAt(step.Manifest, "spec.updateStrategy.type")
+	if isSet && live.Spec.UpdateStrategy.Type != "Recreate" && strategy == "Recreate" {
 		found.NotChecked("whether the API server accepts the strategy Recreate for %s. It needs the feature gate "+
 			"StatefulSetRecreateStrategy, and the manifest must set rollingUpdate to null", step.Ref)
 	}

@@ -51,7 +51,8 @@ func refusalIn(found finding.List) *finding.Finding {
 func dryRunRefusal(r *apply.Request, step *release.Step) (found finding.List) {
 	message := r.Refused[release.Key(step.Ref)]
 	reason := reasonOfRefusal(step, message)
-	if step.IsForced && step.Live != nil && (reason == reasons.FieldImmutable || invalidity(step.MergedBeforeTakeover, step) != nil) {
+	mayRecreate := step.IsForced && step.Live != nil
+	if mayRecreate && (reason == reasons.FieldImmutable || invalidity(step.MergedBeforeTakeover, step) != nil) {
 		return nil
 	}
 	lifter := r.Release.Lifter(message, step.Manifest, step)

@@ -41,7 +41,8 @@ func checkRemovals(p *change) (found finding.List) {
 	for _, step := range p.Release.Dropped {
 		if step.NeedsConfirmation && p.IsToolNamed {
 			found.Add(finding.Warning, reasons.ConfirmationRequired, step.Ref,
-				"%s waits until somebody confirms that it may delete the object. The forecast shows what happens then", step.Tool.Title)
+				"%s waits until somebody confirms that it may delete the object. The forecast shows what happens then",
+				step.Tool.Title)
 		}
 	}
 	if !p.IsToolNamed && len(p.Release.Dropped) > 0 {

@@ -1,8 +1,6 @@
 package check
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -83,7 +81,8 @@ func lateNamespace(r *apply.Request, step *release.Step) finding.List {
 		if step.Tool.CreatesNamespace && len(r.Namespaces()) == 1 { // then it is that of the release
 			return nil
 		}
-		found := refuseByTool(r, step, reasons.NamespaceNotFound, "%s writes the object before it creates the namespace %s", step.Tool.Title, name)
+		found := refuseByTool(r, step, reasons.NamespaceNotFound,
+			"%s writes the object before it creates the namespace %s", step.Tool.Title, name)
 		found[0].Fix = "Apply the Namespace first."
 		return found
 	}
@@ -92,7 +91,8 @@ func lateNamespace(r *apply.Request, step *release.Step) finding.List {
 
 // lateDefinition finds a custom resource whose kind the tool looks up before it is defined.
 func lateDefinition(r *apply.Request, step *release.Step) finding.List {
-	if _, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind); isBuiltIn || r.Previous == nil || r.Stored[release.Key(step.Ref)] != nil {
+	_, isBuiltIn := kinds.Of(step.Ref.APIVersion, step.Ref.Kind)
+	if isBuiltIn || r.Previous == nil || r.Stored[release.Key(step.Ref)] != nil {
 		return nil
 	}
 	for _, other := range r.Release.Steps {
@@ -111,65 +111,16 @@ func lateDefinition(r *apply.Request, step *release.Step) finding.List {
 	return nil
 }
 
-// takenNodePort finds a node port that another Service has when the tool writes this one.
-func takenNodePort(r *apply.Request, step *release.Step) finding.List {
-	for _, port := range release.NodePorts(step.Manifest) {
-		if slices.Contains(release.NodePorts(step.Live), port) {
-			continue
-		}
-		if holder, isHeld := holderOf(r, port, step); isHeld {
-			found := refuseByTool(r, step, reasons.Refused, "%s still has the node port %d when %s writes this Service", holder, port, step.Tool.Title)
-			found[0].Fix = "Choose another node port, or free this one in an earlier change."
-			return found
-		}
-	}
-	return nil
-}
-
-func holderOf(r *apply.Request, port int32, step *release.Step) (_ plan.Ref, isHeld bool) {
-	holders := map[plan.Ref]bool{}
-	for _, service := range r.Observed.List("Service", "") {
-		holders[world.KeyOf(service)] = slices.Contains(release.NodePorts(service), port)
-	}
-	for _, other := range r.Release.Dropped {
-		if other.IsPrunedBefore(step) {
-			delete(holders, release.Key(other.Ref))
-		}
-	}
-	for _, other := range r.Release.Steps {
-		if other.Ref.Kind != "Service" || other == step || other.Phase == release.Skipped || step.Precedes(other) {
-			continue
-		}
-		key, ports := release.Key(other.Ref), release.NodePorts(other.Manifest)
-		switch {
-		case slices.Contains(ports, port):
-			holders[key] = true
-		case other.Precedes(step) && (other.IsRecreated || !leavesNodePortOpen(other)):
-			delete(holders, key)
-		}
-	}
-	maps.DeleteFunc(holders, func(_ plan.Ref, isHeld bool) bool { return !isHeld })
-	if len(holders) == 0 {
-		return plan.Ref{}, false
-	}
-	return slices.MinFunc(slices.Collect(maps.Keys(holders)), func(a, b plan.Ref) int { return cmp.Compare(a.String(), b.String()) }), true
-}
-
-// leavesNodePortOpen reports whether a Service keeps a node port because its manifest names none.
-func leavesNodePortOpen(step *release.Step) bool {
-	obj, _ := release.Decode(step.Manifest)
-	service, isService := obj.(*corev1.Service)
-	return isService && (service.Spec.Type == corev1.ServiceTypeNodePort || service.Spec.Type == corev1.ServiceTypeLoadBalancer) &&
-		len(release.NodePorts(service)) < len(service.Spec.Ports)
-}
-
 // checkLastRelease finds an API version of the last release that keeps the tool from reading it.
 func checkLastRelease(p *change) (found finding.List) {
+	if !p.Release.Tool.ReadsLastRelease {
+		return nil
+	}
 	for _, obj := range p.Previous {
 		ref := plan.RefTo(obj)
 		removal, isRemoved := kinds.Removed(ref.APIVersion, ref.Kind)
 		isUnchanged := func(s *release.Step) bool { return s.Ref == ref } // removedAPI reports it
-		if !isRemoved || !p.Release.Tool.ReadsLastRelease || p.Release.Tool.IsHook(obj) || slices.ContainsFunc(p.Release.Steps, isUnchanged) {
+		if !isRemoved || p.Release.Tool.IsHook(obj) || slices.ContainsFunc(p.Release.Steps, isUnchanged) {
 			continue
 		}
 		severity := finding.Warning
@@ -179,7 +130,8 @@ func checkLastRelease(p *change) (found finding.List) {
 		f := found.Add(severity, reasons.APIVersionRemoved, ref,
 			"the last release has the API version %s, so %s cannot upgrade it in Kubernetes %s and later",
 			ref.APIVersion, p.Release.Tool.Title, removal.Release)
-		f.Fix = "Upgrade the release before the cluster. If it is too late for that, correct the stored release with the plugin helm-mapkubeapis."
+		f.Fix = "Upgrade the release before the cluster. " +
+			"If it is too late for that, correct the stored release with the plugin helm-mapkubeapis."
 	}
 	return found
 }
@@ -215,7 +167,8 @@ func noteWaves(p *change) (found finding.List) {
 	changesService := func(s *release.Step) bool { return s.Ref.Kind == "Service" && s.Live != nil && s.ChangesContent() }
 	mayMoveTraffic := slices.ContainsFunc(p.Release.Steps, changesService) || slices.ContainsFunc(p.Removed(), world.IsWorkload)
 	if mayMoveTraffic && len(p.services.followed) > 0 && len(p.Release.In(release.Main)) > 1 {
-		found.NotChecked("the endpoints of Services between the sync waves. The forecast counts them as if all waves began at once")
+		found.NotChecked("the endpoints of Services between the sync waves. " +
+			"The forecast counts them as if all waves began at once")
 	}
 	return found
 }

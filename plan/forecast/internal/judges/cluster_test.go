@@ -40,7 +40,8 @@ func startCluster(t *testing.T) *testenv.Cluster {
 	}
 	mgr, err := ctrl.NewManager(c.Config, ctrl.Options{Metrics: metrics.Options{BindAddress: "0"}})
 	if err == nil {
-		err = ctrl.NewControllerManagedBy(mgr).For(&batchv1.Job{}).Complete(reconcile.AsReconciler(mgr.GetClient(), jobs{c.Client}))
+		finisher := reconcile.AsReconciler(mgr.GetClient(), jobs{c.Client})
+		err = ctrl.NewControllerManagedBy(mgr).For(&batchv1.Job{}).Complete(finisher)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -29,7 +29,8 @@ func (t *trial) differences(p prediction, real outcome) (found []string) {
 	isStopped := false
 	for _, f := range p.Findings {
 		job := find(t.next, f.Object.Kind+" "+f.Object.Name)
-		isHook := strings.HasPrefix(p.tool, "helm") && f.Object.Kind == "Job" && (job == nil || job.GetAnnotations()["helm.sh/hook"] != "")
+		isHook := strings.HasPrefix(p.tool, "helm") && f.Object.Kind == "Job" &&
+			(job == nil || job.GetAnnotations()["helm.sh/hook"] != "")
 		isStopped = isStopped || f.Severity == forecast.Refusal || f.Severity == forecast.Failure && isHook
 	}
 	switch {
@@ -51,7 +52,8 @@ func (t *trial) differences(p prediction, real outcome) (found []string) {
 			found = append(found, fmt.Sprintf("%s exists afterward: %t, and preview expects %t", name, after != nil, exists))
 		case p.Objects[name] == nil:
 		case before != nil && (before.GetUID() != after.GetUID()) != slices.Contains(p.Recreated, name):
-			found = append(found, fmt.Sprintf("%s is created again: %t, and preview expects otherwise", name, before.GetUID() != after.GetUID()))
+			found = append(found, fmt.Sprintf("%s is created again: %t, and preview expects otherwise",
+				name, before.GetUID() != after.GetUID()))
 		default:
 			found = append(found, differentFields(name, p.Objects[name], after)...)
 		}

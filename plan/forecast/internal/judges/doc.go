@@ -6,10 +6,11 @@
 // refused, on which objects exist afterward, on which were created again, and on their content.
 // preview runs with --base, with a saved cluster, and against the server.
 //
-//	go test .                            a few changes for each judge
-//	go test . -v -draws 300 -seed 7      more, and others
-//	go test . -v -run /helm4/12$ -seed 7 one of them, with its manifests
+//	go test .                                        a few changes for each judge
+//	go test . -v -seed 7 -draws 300 -asks 50         more, and others
+//	go test . -v -seed 7 -draws 300 -run /helm4/12$  one of them
 //
-// The tests need Helm 4 as "helm" and Helm 3 as "helm3" in the PATH. No controller runs, so there
-// are no pods, and no tool waits for them. The tests in plan/controllers/e2e cover rollouts.
+// declared_test.go lists the known differences. The tests need Helm 4 as "helm" and Helm 3 as
+// "helm3" in the PATH. No controller runs, so there are no pods, and no tool waits for them. The
+// tests in plan/controllers/e2e cover rollouts.
 package judges

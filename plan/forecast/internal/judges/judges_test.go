@@ -55,7 +55,9 @@ func TestTools(t *testing.T) {
 					t.Parallel()
 					random := rand.New(rand.NewPCG(*seed, uint64(i*len(judges)+number)))
 					d := newDraw(random, fmt.Sprint(j.name, "-", i), 30000+2*(i%1000))
-					trial := &trial{T: t, draw: d, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir(), counts: counts}
+					trial := &trial{
+						T: t, draw: d, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir(), counts: counts,
+					}
 					trial.run(i < *asks)
 				})
 			}
@@ -135,7 +137,8 @@ func (t *trial) previews(tool string, state map[string]*unstructured.Unstructure
 	old := t.write("old.yaml", asYAML(t.old))
 	saved := []any{map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": t.namespace}}}
 	for _, kind := range []string{"ConfigMap", "Secret", "ServiceAccount"} { // an empty list would count as unknown
-		saved = append(saved, map[string]any{"apiVersion": "v1", "kind": kind, "metadata": map[string]any{"name": "other", "namespace": t.namespace}})
+		metadata := map[string]any{"name": "other", "namespace": t.namespace}
+		saved = append(saved, map[string]any{"apiVersion": "v1", "kind": kind, "metadata": metadata})
 	}
 	for _, name := range slices.Sorted(maps.Keys(state)) {
 		if state[name] != nil {

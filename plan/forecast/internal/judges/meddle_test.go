@@ -22,13 +22,15 @@ var meddlers = []func(*trial) string{
 		return "kubectl scale"
 	},
 	edit("Deployment web", "kubectl-set", `{"spec":{"template":{"spec":{"containers":[{"name":"app","image":"web:hotfix"}]}}}}`),
-	edit("Deployment web", "kubectl-edit", `{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"DEBUG","value":"1"}]}]}}}}`),
+	edit("Deployment web", "kubectl-edit",
+		`{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"DEBUG","value":"1"}]}]}}}}`),
 	edit("Deployment web", "injector", `{"spec":{"template":{"spec":{"containers":[{"name":"agent","image":"agent:1"}]}}}}`),
 	edit("ConfigMap settings", "kubectl-edit", `{"data":{"level":"trace","added":"by hand"}}`),
 	edit("Service front", "kubectl-patch", `{"spec":{"selector":{"canary":"no"}}}`),
 	edit("PersistentVolumeClaim uploads", "kubectl-annotate",
 		`{"metadata":{"annotations":{"helm.sh/resource-policy":"keep","`+toFlux+`prune":"disabled"}}}`),
-	edit("ConfigMap settings", "kubectl-annotate", `{"metadata":{"annotations":{"helm.sh/resource-policy":null,"`+toFlux+`prune":null}}}`),
+	edit("ConfigMap settings", "kubectl-annotate",
+		`{"metadata":{"annotations":{"helm.sh/resource-policy":null,"`+toFlux+`prune":null}}}`),
 	func(t *trial) string {
 		victim := t.live(t.pick(t.old))
 		if victim == nil {
@@ -43,7 +45,8 @@ var meddlers = []func(*trial) string{
 func edit(name, manager, patch string) func(*trial) string {
 	return func(t *trial) string {
 		obj := t.live(find(t.old, name))
-		if obj == nil || t.cluster.Patch(t.Context(), obj, client.RawPatch(types.StrategicMergePatchType, []byte(patch)), client.FieldOwner(manager)) != nil {
+		request := client.RawPatch(types.StrategicMergePatchType, []byte(patch))
+		if obj == nil || t.cluster.Patch(t.Context(), obj, request, client.FieldOwner(manager)) != nil {
 			return "" // it may be immutable
 		}
 		return manager + " " + patch
@@ -53,7 +56,9 @@ func edit(name, manager, patch string) func(*trial) string {
 // createForeign creates an object of the change ahead, with the marks of a release of Helm or none.
 func createForeign(release string) func(*trial) string {
 	return func(t *trial) string {
-		added := slices.DeleteFunc(slices.Clone(t.next), func(obj *unstructured.Unstructured) bool { return find(t.old, nameOf(obj)) != nil })
+		added := slices.DeleteFunc(slices.Clone(t.next), func(obj *unstructured.Unstructured) bool {
+			return find(t.old, nameOf(obj)) != nil
+		})
 		obj := t.pick(added)
 		if obj == nil {
 			return ""
@@ -73,7 +78,9 @@ func createForeign(release string) func(*trial) string {
 
 // pick returns a named object that contains no others, or nil.
 func (t *trial) pick(all []*unstructured.Unstructured) *unstructured.Unstructured {
-	all = slices.DeleteFunc(slices.Clone(all), func(obj *unstructured.Unstructured) bool { return obj.GetNamespace() == "" || obj.GetName() == "" })
+	all = slices.DeleteFunc(slices.Clone(all), func(obj *unstructured.Unstructured) bool {
+		return obj.GetNamespace() == "" || obj.GetName() == ""
+	})
 	if len(all) == 0 {
 		return nil
 	}

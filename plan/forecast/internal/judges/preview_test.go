@@ -91,7 +91,9 @@ func (p prediction) asksForVersion() bool {
 }
 
 func (p prediction) warns(reason reasons.Reason) bool {
-	return slices.ContainsFunc(p.Findings, func(f forecast.Finding) bool { return f.Severity == forecast.Warning && f.Reason == reason })
+	return slices.ContainsFunc(p.Findings, func(f forecast.Finding) bool {
+		return f.Severity == forecast.Warning && f.Reason == reason
+	})
 }
 
 func (t *trial) preview(source, tool string, flags ...string) prediction {
