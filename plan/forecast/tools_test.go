@@ -133,6 +133,10 @@ func TestFolderOfDefinitions(t *testing.T) {
 		{"an installation", "", source("crds/all.yaml", definition) + widget, ""},
 		{"an installation with a template", "", source("templates/crd.yaml", definition) + widget, "refusal RefusedByTool Widget one"},
 		{"an upgrade", web, source("crds/all.yaml", definition) + web + widget, "refusal RefusedByTool Widget one"},
+		{"a template moves there", source("templates/crd.yaml", definition) + web, source("crds/all.yaml", definition) + web,
+			"warning DataDeleted CustomResourceDefinition widgets.example.com"},
+		{"and back", source("crds/all.yaml", definition) + web, source("templates/crd.yaml", definition) + web,
+			"refusal ObjectExists CustomResourceDefinition widgets.example.com"},
 		{"a removed file", source("crds/all.yaml", definition) + web, web, ""},
 		{"a removed template", source("templates/crd.yaml", definition) + web, web, "warning DataDeleted CustomResourceDefinition widgets.example.com"},
 	} {

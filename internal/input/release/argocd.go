@@ -22,6 +22,9 @@ type argoCD struct{}
 // IsHook is false for the obsolete crd-install hooks, which Argo CD applies as ordinary objects.
 func (argoCD) IsHook(obj metav1.Object) bool {
 	annotations := obj.GetAnnotations()
+	if isSkipped(obj) {
+		return false
+	}
 	return annotations[argoHook] != "" || annotations[helmHook] != "" && annotations[helmHook] != "crd-install"
 }
 
@@ -33,6 +36,9 @@ func (argoCD) outlives(hook metav1.Object) bool {
 // configure leaves IsTemporary false: Argo CD deletes hooks only at the end of the whole sync.
 func (argoCD) configure(s *Step, _ *Release) {
 	s.setPhase(argoPhases(s.Manifest))
+	if isSkipped(s.Manifest) {
+		s.Phase = Skipped
+	}
 	s.wave = argoWaveOf(s.Manifest)
 	policies := argoPolicies(s.Manifest)
 	s.IsRecreated = s.IsHook && (hasAny(policies, "BeforeHookCreation", "before-hook-creation") ||
@@ -64,14 +70,24 @@ func (argoCD) configure(s *Step, _ *Release) {
 }
 
 // prunes ignores the resource policy of Helm, which counts only when an application is deleted.
-// Argo CD does not mark a CustomResourceDefinition as its own.
-func (argoCD) prunes(dropped *Step, current metav1.Object) bool {
+func (a argoCD) prunes(dropped *Step, current metav1.Object) bool {
 	options := listed(current, argoOptions)
 	dropped.wave = argoWaveOf(current)
 	dropped.isLast = hasAny(options, "PruneLast=true")
 	dropped.NeedsConfirmation = hasAny(options, "Prune=confirm")
-	return !hasAny(options, "Prune=false") && !isDefinition(dropped.Ref)
+	switch {
+	case hasAny(options, "Prune=false") || a.IsHook(current) || isSkipped(current):
+		return false
+	case isDefinition(dropped.Ref) && current.GetAnnotations()[argoTracking] == "":
+		if !isObserved(dropped) {
+			dropped.Doubt = "It marks a CustomResourceDefinition as its own only if the manifest has a namespace"
+		}
+		return false
+	}
+	return true
 }
+
+func isSkipped(obj metav1.Object) bool { return obj.GetAnnotations()[argoHook] == "Skip" }
 
 func (argoCD) takesOver(_ *Step, entry metav1.ManagedFieldsEntry) bool {
 	return isClientSideApply(entry)

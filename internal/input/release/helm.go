@@ -50,7 +50,10 @@ func (helm) configure(s *Step, r *Release) {
 		s.ForcesConflicts = false
 	case isDefinition(s.Ref) && s.folder == crds:
 		s.comesFirst = true
-		if !r.isInstall || s.Live != nil {
+		switch {
+		case s.Tool.mayUpgradeDefinitions && s.IsNew() && !r.isInstall:
+			s.Doubt = "an upgrade creates the objects of crds/ only if the HelmRelease sets spec.upgrade.crds"
+		case !r.isInstall || s.Live != nil:
 			s.Phase = Skipped
 		}
 	case isDefinition(s.Ref) && s.folder == "" && r.isInstall: // most charts have them in crds/
@@ -72,8 +75,11 @@ func (helm) configure(s *Step, r *Release) {
 // checkOwner finds an object that exists outside of the release. That includes what a hook has left
 // behind.
 func (r *Release) checkOwner(s *Step) {
+	if s.lastFolder == crds && s.Live == nil { // it has installed the object without its marks
+		s.MustBeNew = true
+	}
 	isOnlyName := s.Live != nil && s.Live.GetUID() == "" && s.Previous == nil
-	if s.Live == nil || isOnlyName || s.Previous != nil && !s.WasHook() {
+	if s.Live == nil || isOnlyName || s.Previous != nil && !s.WasHook() && s.lastFolder != crds {
 		return
 	}
 	owner := stampOf(s.Live, helmNamespace) + "/" + stampOf(s.Live, helmName)

@@ -1,7 +1,6 @@
 package release
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 
@@ -15,6 +14,9 @@ type Origin struct {
 	Place string
 	// RepeatedKeys names the YAML keys that stand twice, unless the last release repeats keys too.
 	RepeatedKeys string
+
+	// The files of a chart that have the object in the change, and in the last release.
+	template, lastTemplate string
 }
 
 var lineNumber = regexp.MustCompile(`line \d+: `)
@@ -22,29 +24,22 @@ var lineNumber = regexp.MustCompile(`line \d+: `)
 // Origins returns the origins of manifests, and of those that only the last release has. All items
 // have their namespaces.
 func Origins(items, previous []manifest.Item) map[plan.Ref]Origin {
-	hasRepeated := map[plan.Ref]bool{}
-	for _, item := range previous {
-		hasRepeated[Key(item.Ref)] = item.Repeated != ""
-	}
+	last := map[plan.Ref]manifest.Item{}
 	origins := map[plan.Ref]Origin{}
+	for _, item := range previous {
+		last[Key(item.Ref)] = item
+		origins[withoutUID(item.Ref)] = Origin{lastTemplate: item.Template}
+	}
 	for _, item := range items {
-		origin := Origin{Place: strings.ReplaceAll(item.Where, ": ", ", ")}
-		if !hasRepeated[Key(item.Ref)] {
+		old := last[Key(item.Ref)]
+		origin := Origin{Place: strings.ReplaceAll(item.Where, ": ", ", "), template: item.Template, lastTemplate: old.Template}
+		if old.Repeated == "" {
 			origin.RepeatedKeys = item.Repeated
 		}
 		if item.Template != "" { // the lines are those of the rendered file, which a reviewer does not have
 			origin.Place, origin.RepeatedKeys = item.Template, lineNumber.ReplaceAllString(origin.RepeatedKeys, "")
 		}
 		origins[withoutUID(item.Ref)] = origin
-	}
-	isPlaced := map[plan.Ref]bool{}
-	for _, item := range items {
-		isPlaced[Key(item.Ref)] = true
-	}
-	for _, item := range previous {
-		if !isPlaced[Key(item.Ref)] {
-			origins[withoutUID(item.Ref)] = Origin{Place: cmp.Or(item.Template, item.Where)}
-		}
 	}
 	return origins
 }
@@ -61,11 +56,12 @@ const templates, crds folder = "templates/", "crds/"
 
 // noteFolders reads the comments of "helm template". Each object of a template has one, but only
 // the first object of a file in crds/.
-func noteFolders(steps []*Step, origins map[plan.Ref]Origin) {
+func noteFolders(steps []*Step, fileOf func(plan.Ref) string) {
 	isRendered := false
 	for _, step := range steps {
-		if strings.Contains(origins[step.Ref].Place, "/"+string(templates)) {
-			step.folder, isRendered = templates, true
+		isRendered = isRendered || fileOf(step.Ref) != ""
+		if strings.Contains(fileOf(step.Ref), "/"+string(templates)) {
+			step.folder = templates
 		}
 	}
 	for _, step := range steps {

@@ -41,6 +41,8 @@ type Release struct {
 	// Dropped are the objects of the last release that the tool deletes. Their manifests are those
 	// of the last release.
 	Dropped []*Step
+	// Spared are those that it may or may not delete. Each has a Doubt.
+	Spared []*Step
 	// Gone are hooks that only seem to exist: a base has all objects of its manifests.
 	Gone []plan.Ref
 
@@ -84,8 +86,8 @@ type Step struct {
 	ForcesConflicts bool
 
 	place
-	folder     folder
-	isReplaced bool // the manifest replaces the live object, without a merge
+	folder, lastFolder folder
+	isReplaced         bool // the manifest replaces the live object, without a merge
 }
 
 // Of returns what a tool does with a set of manifests.
@@ -107,19 +109,21 @@ func of(in Input, assumed merge) (*Release, error) {
 	if err := errors.Join(err, errPrevious); err != nil {
 		return nil, err
 	}
+	noteFolders(steps, func(ref plan.Ref) string { return in.Origins[ref].template })
+	noteFolders(previous, func(ref plan.Ref) string { return in.Origins[ref].lastTemplate })
 	r := &Release{Steps: steps, input: in, knowsPrevious: in.Previous != nil}
 	if err := r.chooseTool(assumed); err != nil {
 		return nil, fmt.Errorf("unknown tool %q: %w", in.ApplyWith, err)
 	}
 	r.isInstall = len(previous) == 0 && !slices.ContainsFunc(steps, belongsToRelease)
 	r.isAssumed = !slices.ContainsFunc(slices.Concat(steps, previous), isObserved)
-	last := map[plan.Ref]*unstructured.Unstructured{}
+	last := map[plan.Ref]*Step{}
 	for _, old := range previous {
-		last[Key(old.Ref)] = old.Manifest
+		last[Key(old.Ref)] = old
 	}
 	for _, step := range steps {
-		if step.Ref.Name != "" { // with generateName, each object is new
-			step.Previous = last[Key(step.Ref)]
+		if old := last[Key(step.Ref)]; old != nil && step.Ref.Name != "" { // with generateName, each object is new
+			step.Previous, step.lastFolder = old.Manifest, old.folder
 		}
 	}
 	for _, step := range steps {
@@ -142,7 +146,6 @@ func stepsOf(in Input, all []plan.Object) (steps []*Step, err error) {
 		}
 		steps = append(steps, step)
 	}
-	noteFolders(steps, in.Origins)
 	return steps, nil
 }
 
@@ -215,15 +218,15 @@ func (r *Release) drop(previous []*Step) {
 		if old.Live != nil && !isObserved(old) && r.Tool.IsHook(old.Manifest) && !r.Tool.outlives(old.Manifest) {
 			r.Gone = append(r.Gone, old.Ref)
 		}
-		// Helm does not count hooks as part of a release. So it deletes an object that becomes a
-		// hook.
+		// Hooks and the folder crds/ are no part of a release, so an object that moves there is dropped.
 		next := successors[Key(old.Ref)]
-		if old.Ref.Name == "" || r.Tool.IsHook(old.Manifest) || next != nil && (r.Tool.Family != Helm || !next.IsHook) {
+		stays := next != nil && !next.IsHook && !next.comesFirst
+		if old.Ref.Name == "" || r.Tool.IsHook(old.Manifest) || stays {
 			continue
 		}
 		var current metav1.Object = old.Manifest // whose annotations the tool reads
 		switch {
-		case next != nil && next.Phase == PreHook:
+		case next != nil && next.IsHook && next.Phase <= Main:
 			current = next.Manifest
 		case old.Live != nil && old.Live.GetUID() != "":
 			current = old.Live
@@ -233,6 +236,8 @@ func (r *Release) drop(previous []*Step) {
 			if next != nil && next.Phase == PostHook {
 				next.IsRecreated, next.MustBeNew = true, false
 			}
+		} else if old.Doubt != "" {
+			r.Spared = append(r.Spared, old)
 		}
 	}
 	r.orderDropped()

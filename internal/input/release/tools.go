@@ -70,6 +70,8 @@ type Tool struct {
 	dryRunsFirst bool
 	// findsKindsFirst: the tool looks up all kinds before it writes a CustomResourceDefinition.
 	findsKindsFirst bool
+	// mayUpgradeDefinitions: a setting lets an upgrade apply the folder crds/ of a chart.
+	mayUpgradeDefinitions bool
 	// hoistsDefinitions: a Namespace or a CustomResourceDefinition comes before its first user.
 	hoistsDefinitions bool
 	// Waits: post hooks run only when the workloads are ready.
@@ -131,7 +133,7 @@ var tools = []Tool{
 	}),
 	likeHelm(Tool{
 		Name: "helm-controller", Title: "helm-controller", options: []string{"server-side"},
-		merge: asInstalled, manager: "helm-controller", forcesConflicts: true, Waits: true,
+		merge: asInstalled, manager: "helm-controller", forcesConflicts: true, mayUpgradeDefinitions: true, Waits: true,
 	}),
 	{
 		Name: "argocd", Family: ArgoCD, Title: "Argo CD", dialect: argoCD{}, options: []string{"server-side"},

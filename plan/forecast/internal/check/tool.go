@@ -146,6 +146,9 @@ func (p *change) hasKubelet(least string) bool {
 
 // checkDoubts names the conditions under which the tool fails.
 func checkDoubts(p *change) (found finding.List) {
+	for _, step := range p.Release.Spared {
+		found.NotChecked("whether %s deletes %s. %s", step.Tool.Title, step.Ref, step.Doubt)
+	}
 	for _, step := range p.Release.Steps {
 		if step.Doubt != "" && p.Release.IsCertain && !p.IsMerged {
 			found.Add(finding.Warning, reasons.RefusedByTool, step.Ref, "%s", step.Doubt).Fix = ""

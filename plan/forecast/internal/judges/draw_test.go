@@ -85,7 +85,7 @@ func (d *draw) variantOf(s shape, mayBeRisky bool) variant {
 
 // rarely is how likely some knobs change. Most such changes fail, and then only the verdict counts.
 var rarely = map[string]float64{
-	"selector": 0.05, "service": 0.08, "mode": 0.1, "role": 0.12, "type": 0.08, "name": 0.15, "hook": 0.15, "folder": 0.1,
+	"selector": 0.05, "service": 0.08, "mode": 0.1, "role": 0.12, "type": 0.08, "name": 0.15, "hook": 0.15, "folder": 0.3,
 }
 
 func (d *draw) changed(old variant) variant {
