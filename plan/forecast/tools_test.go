@@ -41,6 +41,9 @@ func TestTools(t *testing.T) {
 	widget := object("example.com/v1", "Widget", "name: one", "")
 	encrypted := object("v1", "Secret", "name: db", "data: {password: 'ENC[AES256_GCM,data:YQ==]'}, sops: {mac: 'ENC[a]'}")
 	node := object("v1", "Node", "name: one", "status: {nodeInfo: {kubeletVersion: v1.30.2-eks}}")
+	binding := func(role string) string {
+		return object("rbac.authorization.k8s.io/v1", "RoleBinding", "name: web", "roleRef: {kind: Role, name: "+role+"}")
+	}
 	budget := object("policy/v1beta1", "PodDisruptionBudget", "name: web", "spec: {maxUnavailable: 1}")
 	for _, test := range []struct{ name, tool, base, change, findings, says string }{
 		// Helm
@@ -82,7 +85,9 @@ func TestTools(t *testing.T) {
 		{"in an installation", "helm", "", definition + widget, "", ""},
 		{"with Argo CD", "argocd", plain, plain + widget + definition, "", ""},
 		{"a node port moves", "helm", nodePort("a", "30001"), nodePort("b", "30001"), "refusal Refused Service b", "still has the node port 30001"},
-		{"Argo CD prunes first", "argocd", nodePort("a", "30001"), nodePort("b", "30001"), "", ""},
+		{"Argo CD prunes first", "argocd", nodePort("a", "30001"), annotated(nodePort("b", "30001"), wave+"'1'"), "", ""},
+		{"and does not wait", "argocd", nodePort("a", "30001"), nodePort("b", "30001"), "warning Refused Service b", "may still have"},
+		{"a Service stands twice", "kubectl", "", nodePort("a", "30001") + nodePort("a", "30001"), "", ""},
 		{"or last", "argocd", annotated(nodePort("a", "30001"), sync+"PruneLast=true"), nodePort("b", "30001"), "refusal Refused Service b", ""},
 		{"a quota grows", "helm", quota("0"), claim("data", "") + quota("1"), "", ""},
 		{"too late", "kubectl", quota("0"), claim("data", "") + quota("1"), "refusal Refused PersistentVolumeClaim data", "exceeded quota"},
@@ -97,7 +102,12 @@ func TestTools(t *testing.T) {
 		{"Force on the server", "argocd,server-side", plain, annotated(plain, sync+"Force=true"), "refusal RefusedByTool Deployment web", ""},
 		{"a confirmation", "argocd", plain + annotated(login, sync+"Prune=confirm"), plain, "warning ConfirmationRequired Secret db", "deleted: Secret"},
 		{"an option in lower case", "argocd", plain + annotated(login, sync+"prune=false"), plain, "", "deleted: Secret"},
-		{"a definition stays", "argocd", plain + definition, plain, "", ""},
+		{"a definition stays", "argocd", plain + definition, plain, "", "whether Argo CD deletes"},
+		{"another role", "argocd", binding("a"), binding("b"), "", ""},
+		{"a claim becomes a hook of another event", "argocd", claim("data", ""), annotated(claim("data", ""), "helm.sh/hook: pre-delete"),
+			"warning DataDeleted PersistentVolumeClaim data", ""},
+		{"a claim is skipped", "argocd", claim("data", ""), annotated(claim("data", ""), "argocd.argoproj.io/hook: Skip"), "", ""},
+		{"a claim before its pod", "argocd", "", annotated(claim("data", ""), wave+"'-1'") + app("Deployment", "", mountData, ""), "", "WaitForFirstConsumer"},
 		{"a hook that Argo CD keeps", "argocd", annotated(migrate, staysHook), next(annotated(migrate, staysHook)), "refusal FieldImmutable Job migrate", ""},
 
 		// Flux

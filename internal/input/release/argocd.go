@@ -3,6 +3,7 @@ package release
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -61,6 +62,8 @@ func (argoCD) configure(s *Step, _ *Release) {
 		s.IsForced = false
 	case s.isReplaced && s.IsForced:
 		s.IsRecreated = true
+	case s.UsesKubectlApply() && strings.HasSuffix(s.Ref.Kind, "RoleBinding"): // "kubectl auth reconcile" runs first
+		s.IsForced = true
 	case s.IsForced && s.Manager != "":
 		s.Objection = "Argo CD cannot use Force=true with a server-side apply. Add Replace=true, or remove one of the options"
 	}

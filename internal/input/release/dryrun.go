@@ -82,7 +82,7 @@ func (r *Release) Lifter(refusal string, refused plan.Object, step *Step) *Step 
 		}
 	}
 	for _, s := range r.Dropped {
-		if r.input.ApplyWith != "" && governs(s) && (step == nil || s.IsPrunedBefore(step)) {
+		if r.input.ApplyWith != "" && governs(s) && (step == nil || r.IsDoneBefore(s, step)) {
 			return s
 		}
 	}

@@ -141,12 +141,20 @@ func (s *Step) Precedes(other *Step) bool {
 	return s.index < other.index
 }
 
-// IsPrunedBefore reports whether a dropped object is gone when the tool writes another one.
-func (s *Step) IsPrunedBefore(other *Step) bool {
-	if other.Phase != Main {
+// IsDoneBefore is [Step.Precedes] for a step that may be a dropped object.
+func (r *Release) IsDoneBefore(s, other *Step) bool {
+	switch {
+	case !slices.Contains(r.Dropped, s):
+		return s.Precedes(other)
+	case other.Phase != Main:
 		return other.Phase == PostHook
 	}
 	return s.Tool.PrunesFirst && s.wave <= other.wave
+}
+
+// Races reports whether either of two steps of one kind may be done first.
+func (s *Step) Races(other *Step) bool {
+	return s.Tool.isConcurrent && s.Phase == other.Phase && s.wave == other.wave
 }
 
 // Blocks reports whether the tool waits for the workload of a step before it writes another step.

@@ -19,8 +19,8 @@ const (
 	Flux       Family = "flux"
 )
 
-// Tool is what a deploy tool does, as data. Code outside this package asks for a field, and does
-// not compare a tool with a name, so that another tool or version is another row.
+// Tool is what a deploy tool does, as data. Code outside this package asks for a field, so that
+// another tool or version is another row.
 // plan/forecast/internal/judges compares the rows with the real programs.
 type Tool struct {
 	Name   string // for --apply-with
@@ -68,6 +68,8 @@ type Tool struct {
 	order []string
 	// dryRunsFirst: the tool sends a dry run of all objects of a rank before it writes any.
 	dryRunsFirst bool
+	// isConcurrent: the tool does not wait for a deletion, and writes the objects of a kind at once.
+	isConcurrent bool
 	// findsKindsFirst: the tool looks up all kinds before it writes a CustomResourceDefinition.
 	findsKindsFirst bool
 	// mayUpgradeDefinitions: a setting lets an upgrade apply the folder crds/ of a chart.
@@ -139,7 +141,7 @@ var tools = []Tool{
 		Name: "argocd", Family: ArgoCD, Title: "Argo CD", dialect: argoCD{}, options: []string{"server-side"},
 		merge: asInstalled, guess: onClient, manager: "argocd-controller", forcesConflicts: true,
 		stamps: map[string]string{argoTracking: ""}, CreatesNamespace: true, SendsUnknownFields: true,
-		order: helmOrder[1:], hoistsDefinitions: true, Waits: true,
+		order: helmOrder[1:], isConcurrent: true, hoistsDefinitions: true, Waits: true,
 		Keep: argoOptions + ": Prune=false", PrunesFirst: true,
 	},
 	{

@@ -31,7 +31,7 @@ var (
 	stateChecks = []func(*state) finding.List{checkPodSecurity, checkBudgets, checkIngressPolicies, checkEgressPolicies}
 	// changeChecks look at the whole change.
 	changeChecks = []func(*change) finding.List{
-		noteCharts, checkLastRelease, checkDoubts, noteEarlyHooks, noteWaves, checkNamespaces,
+		noteCharts, checkLastRelease, checkDoubts, noteEarlyHooks, noteEarlyClaims, noteWaves, checkNamespaces,
 		checkRepeatedKeys, checkObjects, checkRollouts, checkRemovals, checkRecreated, checkMounts,
 		checkAddresses, checkConfiguration, noteGeneratedValues, checkNextPods, checkProbes, checkReplicas, checkStates,
 		checkServices, checkReferences, checkPermissions, checkLimits, noteSpareNodes,

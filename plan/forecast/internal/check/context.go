@@ -24,7 +24,7 @@ func (p *change) withContext(found finding.List) finding.List {
 		isAboutManifest := f.Severity == finding.Refusal || f.Reason == reasons.UnknownField
 		switch {
 		case f.Severity == finding.Failure:
-			f.Message = p.withLateNeed(f.Message, f.Object)
+			p.addLateNeed(f)
 		case f.Severity == finding.Refusal && p.isDeletedInVain(f.Object):
 			f.Message = strings.TrimSuffix(f.Message, ".") + ". " + tool.Title + " deletes the existing object before it fails"
 		case f.Reason == reasons.DataDeleted && slices.Contains(p.Removed(), f.Object):
@@ -48,19 +48,20 @@ func (p *change) withContext(found finding.List) finding.List {
 	return found
 }
 
-// withLateNeed says if a workload needs an object that the tool writes only after it.
-func (p *change) withLateNeed(message string, workload plan.Ref) string {
-	at := slices.IndexFunc(p.Release.Steps, func(s *release.Step) bool { return s.Ref == workload })
+// addLateNeed says if a workload needs an object that the tool writes only after it.
+func (p *change) addLateNeed(f *finding.Finding) {
+	at := slices.IndexFunc(p.Release.Steps, func(s *release.Step) bool { return s.Ref == f.Object })
 	if at < 0 {
-		return message
+		return
 	}
 	for _, other := range p.Release.Steps {
 		if step := p.Release.Steps[at]; other.Live == nil && step.Blocks(other) && world.Needs(step, other.Ref) {
-			return fmt.Sprintf("%s. %s waits for this workload before it creates %s",
-				strings.TrimSuffix(message, "."), step.Tool.Title, other.Ref)
+			f.Message = fmt.Sprintf("%s. %s waits for this workload before it creates %s",
+				strings.TrimSuffix(f.Message, "."), step.Tool.Title, other.Ref)
+			f.Fix = "Move " + other.Ref.String() + " to an earlier hook or sync wave."
+			return
 		}
 	}
-	return message
 }
 
 // isDeletedInVain reports whether the tool has forced the replacement of a refused object.

@@ -1,8 +1,6 @@
 package check
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,49 +14,64 @@ import (
 )
 
 // takenNodePort finds a node port that another Service has when the tool writes this one.
-func takenNodePort(r *apply.Request, step *release.Step) finding.List {
+func takenNodePort(r *apply.Request, step *release.Step) (found finding.List) {
 	for _, port := range release.NodePorts(step.Manifest) {
 		if slices.Contains(release.NodePorts(step.Live), port) {
 			continue
 		}
-		if holder, isHeld := holderOf(r, port, step); isHeld {
-			found := refuseByTool(r, step, reasons.Refused,
-				"%s still has the node port %d when %s writes this Service", holder, port, step.Tool.Title)
-			found[0].Fix = "Choose another node port, or free this one in an earlier change."
-			return found
+		for _, service := range servicesWith(r, port, step) {
+			switch freer := freerOf(r, service, port); {
+			case freer != nil && freer.Races(step):
+				found.Add(finding.Warning, reasons.Refused, step.Ref,
+					"%s may still have the node port %d when %s writes this Service", service, port, step.Tool.Title)
+			case freer == nil || !r.Release.IsDoneBefore(freer, step):
+				found = append(found, refuseByTool(r, step, reasons.Refused,
+					"%s still has the node port %d when %s writes this Service", service, port, step.Tool.Title)...)
+			}
+		}
+	}
+	for i := range found {
+		found[i].Fix = "Choose another node port, or free this one in an earlier change."
+	}
+	return found
+}
+
+// servicesWith returns the other Services that have a node port, or get it no later than a step.
+func servicesWith(r *apply.Request, port int32, step *release.Step) (services []plan.Ref) {
+	add := func(service plan.Object) {
+		key := world.KeyOf(service)
+		if key != release.Key(step.Ref) && slices.Contains(release.NodePorts(service), port) && !slices.Contains(services, key) {
+			services = append(services, key)
+		}
+	}
+	for _, service := range r.Observed.List("Service", "") {
+		add(service)
+	}
+	for _, other := range r.Release.Steps {
+		if other.Phase != release.Skipped && !step.Precedes(other) {
+			add(other.Manifest)
+		}
+	}
+	return services
+}
+
+// freerOf returns the step that takes a node port from a Service, or nil.
+func freerOf(r *apply.Request, service plan.Ref, port int32) *release.Step {
+	for _, step := range r.Release.Steps {
+		if release.Key(step.Ref) != service || step.Phase == release.Skipped {
+			continue
+		}
+		if slices.Contains(release.NodePorts(step.Manifest), port) || !step.IsRecreated && leavesNodePortOpen(step) {
+			return nil
+		}
+		return step
+	}
+	for _, step := range r.Release.Dropped {
+		if release.Key(step.Ref) == service {
+			return step
 		}
 	}
 	return nil
-}
-
-func holderOf(r *apply.Request, port int32, step *release.Step) (_ plan.Ref, isHeld bool) {
-	holders := map[plan.Ref]bool{}
-	for _, service := range r.Observed.List("Service", "") {
-		holders[world.KeyOf(service)] = slices.Contains(release.NodePorts(service), port)
-	}
-	for _, other := range r.Release.Dropped {
-		if other.IsPrunedBefore(step) {
-			delete(holders, release.Key(other.Ref))
-		}
-	}
-	for _, other := range r.Release.Steps {
-		if other.Ref.Kind != "Service" || other == step || other.Phase == release.Skipped || step.Precedes(other) {
-			continue
-		}
-		key, ports := release.Key(other.Ref), release.NodePorts(other.Manifest)
-		switch {
-		case slices.Contains(ports, port):
-			holders[key] = true
-		case other.Precedes(step) && (other.IsRecreated || !leavesNodePortOpen(other)):
-			delete(holders, key)
-		}
-	}
-	maps.DeleteFunc(holders, func(_ plan.Ref, isHeld bool) bool { return !isHeld })
-	if len(holders) == 0 {
-		return plan.Ref{}, false
-	}
-	byName := func(a, b plan.Ref) int { return cmp.Compare(a.String(), b.String()) }
-	return slices.MinFunc(slices.Collect(maps.Keys(holders)), byName), true
 }
 
 // leavesNodePortOpen reports whether a Service keeps a node port because its manifest names none.

@@ -26,8 +26,13 @@ func refuse(step *release.Step, reason why.Reason, message string) (found findin
 	if reason == reasons.FieldImmutable && holdsData {
 		f.Fix = keepData
 	}
+	if step.Live != nil && besideRollingUpdate.MatchString(message) {
+		f.Fix = "The live object keeps rollingUpdate. First change the strategy with kubectl patch, and set that field to null."
+	}
 	return found
 }
+
+var besideRollingUpdate = regexp.MustCompile(`\.rollingUpdate: .*(may not be specified when|only allowed for)`)
 
 // keepData replaces the usual fix for an immutable field, which is to delete the object.
 const keepData = "Keep the old value. Do not delete the object without a backup, because its data may be deleted too."

@@ -165,6 +165,21 @@ func noteEarlyHooks(p *change) (found finding.List) {
 	return found
 }
 
+// noteEarlyClaims names the new claims that must be bound before their pods exist.
+func noteEarlyClaims(p *change) (found finding.List) {
+	for _, claim := range p.Release.Steps {
+		if claim.Ref.Kind != "PersistentVolumeClaim" || !claim.IsNew() || !claim.Tool.Waits || claim.IsHook {
+			continue
+		}
+		users := slices.DeleteFunc(slices.Clone(p.Release.Steps), func(s *release.Step) bool { return !world.Needs(s, claim.Ref) })
+		if len(users) > 0 && !slices.ContainsFunc(users, func(s *release.Step) bool { return !claim.Blocks(s) }) {
+			found.NotChecked("whether %s is bound without a pod. %s waits for that before it creates %s, "+
+				"so it hangs if the StorageClass has WaitForFirstConsumer", claim.Ref, claim.Tool.Title, users[0].Ref)
+		}
+	}
+	return found
+}
+
 // noteWaves says that the endpoints of a changed Service are not followed from wave to wave.
 func noteWaves(p *change) (found finding.List) {
 	changesService := func(s *release.Step) bool { return s.Ref.Kind == "Service" && s.Live != nil && s.ChangesContent() }
