@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -22,6 +23,16 @@ func Apply(stored plan.Object, manifest []byte) ([]byte, error) {
 // ThreeWay returns a stored object with the fields of a manifest, as JSON. It removes the fields
 // that only the last manifest has. The last manifest may be empty.
 func ThreeWay(stored plan.Object, last, manifest []byte) ([]byte, error) {
+	return threeWay(stored, last, manifest, false)
+}
+
+// ServerSide returns a stored object with the fields of a manifest, as JSON. Unlike a patch, it does
+// not clear the other members of a union, such as the old type of a volume.
+func ServerSide(stored plan.Object, manifest []byte) ([]byte, error) {
+	return threeWay(stored, nil, manifest, true)
+}
+
+func threeWay(stored plan.Object, last, manifest []byte, keepsUnions bool) ([]byte, error) {
 	var applied, earlier map[string]any
 	if err := json.Unmarshal(manifest, &applied); err != nil {
 		return nil, err
@@ -39,7 +50,7 @@ func ThreeWay(stored plan.Object, last, manifest []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	fields := replacing{typed, map[string]bool{}}
+	fields := replacing{typed, map[string]bool{}, keepsUnions}
 	fields.findAmbiguous(applied)
 	fields.findAmbiguous(earlier)
 	patch, err := strategicpatch.CreateThreeWayMergePatch(last, manifest, current, fields, true)
@@ -53,7 +64,8 @@ func ThreeWay(stored plan.Object, last, manifest []byte) ([]byte, error) {
 // that have the same merge key, such as port 53 for TCP and for UDP.
 type replacing struct {
 	strategicpatch.LookupPatchMeta
-	lists map[string]bool // by the name of their field
+	lists       map[string]bool // by the name of their field
+	keepsUnions bool
 }
 
 // mergeKeys are those of the lists in which the API server allows a key twice.
@@ -82,7 +94,7 @@ func (r replacing) LookupPatchMetadataForStruct(key string) (strategicpatch.Look
 	if err != nil {
 		return unknownField(), strategicpatch.PatchMeta{}, nil
 	}
-	return replacing{inner, r.lists}, meta, err
+	return replacing{inner, r.lists, r.keepsUnions}, r.strategiesOf(meta), nil
 }
 
 func (r replacing) LookupPatchMetadataForSlice(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
@@ -93,7 +105,14 @@ func (r replacing) LookupPatchMetadataForSlice(key string) (strategicpatch.Looku
 	if r.lists[key] {
 		meta = strategicpatch.PatchMeta{}
 	}
-	return replacing{inner, r.lists}, meta, err
+	return replacing{inner, r.lists, r.keepsUnions}, r.strategiesOf(meta), nil
+}
+
+// strategiesOf leaves out the strategy that clears a union, if unions are kept.
+func (r replacing) strategiesOf(meta strategicpatch.PatchMeta) strategicpatch.PatchMeta {
+	isCleared := func(strategy string) bool { return r.keepsUnions && strategy == "retainKeys" }
+	meta.SetPatchStrategies(slices.DeleteFunc(slices.Clone(meta.GetPatchStrategies()), isCleared))
+	return meta
 }
 
 // unknownField says how to merge a field that the Go type lacks, and all fields below it: maps are

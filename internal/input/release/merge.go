@@ -83,7 +83,8 @@ func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 		return nil, err
 	}
 	live, last := s.liveWithDefaults(), []byte(nil)
-	switch hasManagers := len(live.GetManagedFields()) > 0; {
+	hasManagers := len(live.GetManagedFields()) > 0
+	switch {
 	case hasManagers && (s.Manager != "" || s.Previous == nil && s.lastApplied() == ""):
 		live, err = patch.WithoutDropped(live, isOwn, written, s.Manager != "")
 	case s.lastApplied() != "":
@@ -94,7 +95,12 @@ func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	merged, err := patch.ThreeWay(live, manifest.Marked(last, live), manifest.Marked(written, live))
+	var merged []byte
+	if hasManagers && s.Manager != "" {
+		merged, err = patch.ServerSide(live, manifest.Marked(written, live))
+	} else {
+		merged, err = patch.ThreeWay(live, manifest.Marked(last, live), manifest.Marked(written, live))
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,10 @@ var shapes = []shape{
 			{$env $probe $more name: app, image: $image}, $sidecar]}}}`,
 		knobs: map[string][]string{
 			"replicas": {"replicas: 2,", "", "replicas: 3,"},
-			"strategy": {"", "strategy: {type: Recreate},", "strategy: {rollingUpdate: {maxSurge: 2}},", "strategy: {type: RollingUpdate},"},
+			"strategy": {
+				"", "strategy: {type: Recreate},", "strategy: {rollingUpdate: {maxSurge: 2}},", "strategy: {type: RollingUpdate},",
+				"strategy: {type: Recreate, rollingUpdate: null},",
+			},
 			"selector": {"app: web", "app: web, tier: front"},
 			"image":    {"'web:1'", "'web:2'"},
 			"env": {
@@ -65,9 +68,12 @@ var shapes = []shape{
 			metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: $image}]}}}`,
 		knobs: map[string][]string{
 			"replicas": {"replicas: 2,", ""},
-			"strategy": {"", "updateStrategy: {type: OnDelete},", "updateStrategy: {rollingUpdate: {partition: 1}},"},
-			"service":  {"db", "store"},
-			"image":    {"'db:1'", "'db:2'"},
+			"strategy": {
+				"", "updateStrategy: {type: OnDelete},", "updateStrategy: {rollingUpdate: {partition: 1}},",
+				"updateStrategy: {type: OnDelete, rollingUpdate: null},",
+			},
+			"service": {"db", "store"},
+			"image":   {"'db:1'", "'db:2'"},
 		},
 	},
 	service("front", "PORT1", "PORT2", 0.5),
