@@ -82,6 +82,8 @@ func TestTools(t *testing.T) {
 		{"for a tool that sorts", "flux", "", inStore + namespace, "", ""},
 		{"in a later wave", "argocd", "", inStore + annotated(namespace, wave+"'1'"), "", ""},
 		{"a definition with its resource", "helm", plain, plain + definition + widget, "refusal RefusedByTool Widget one", ""},
+		{"a definition goes before a hook", "helm", plain + definition, plain + annotated(widget, "helm.sh/hook: post-upgrade"),
+			"refusal RefusedByTool Widget one, warning DataDeleted CustomResourceDefinition widgets.example.com", ""},
 		{"in an installation", "helm", "", definition + widget, "", ""},
 		{"with Argo CD", "argocd", plain, plain + widget + definition, "", ""},
 		{"a node port moves", "helm", nodePort("a", "30001"), nodePort("b", "30001"), "refusal Refused Service b", "still has the node port 30001"},

@@ -17,7 +17,9 @@ import (
 var (
 	// toolChecks and manifestChecks need no simulation. The first refusal ends them. A dry run
 	// replaces manifestChecks, but it knows nothing of the tool, or of the other objects.
-	toolChecks     = []stepCheck{objection, encryption, existingObject, lateNamespace, lateDefinition, takenNodePort}
+	toolChecks = []stepCheck{
+		objection, encryption, existingObject, lateNamespace, lateDefinition, lostDefinition, takenNodePort,
+	}
 	manifestChecks = []stepCheck{
 		unknownFields, removedAPI, tooLong, duplicateKeys, conflicts, invalidBeforeTakeover,
 		changedImmutable, namedClass, gatedStrategy,
@@ -102,7 +104,7 @@ func checkStep(r *apply.Request, step *release.Step) (found finding.List) {
 }
 
 // checksOf leaves out the checks that a dry run has made. An API server that has accepted a
-// manifest may still have dropped a field.
+// manifest may still have dropped a field, or one of two variables.
 func checksOf(r *apply.Request, step *release.Step) []stepCheck {
 	_, isRefused := r.Refused[release.Key(step.Ref)]
 	_, isAccepted := r.Stored[release.Key(step.Ref)]
@@ -110,9 +112,9 @@ func checksOf(r *apply.Request, step *release.Step) []stepCheck {
 	case isRefused:
 		return slices.Concat([]stepCheck{dryRunRefusal}, manifestChecks)
 	case isAccepted && dropsUnknownFields(step):
-		return []stepCheck{unknownFields}
+		return []stepCheck{unknownFields, duplicateKeys}
 	case isAccepted:
-		return nil
+		return []stepCheck{duplicateKeys}
 	}
 	return manifestChecks
 }

@@ -111,6 +111,16 @@ func lateDefinition(r *apply.Request, step *release.Step) finding.List {
 	return nil
 }
 
+// lostDefinition finds a custom resource whose kind the tool has deleted by then.
+func lostDefinition(r *apply.Request, step *release.Step) finding.List {
+	for _, dropped := range r.Release.Dropped {
+		if r.IsToolNamed && dropped.Defines(step.Ref) && r.Release.IsDoneBefore(dropped, step) {
+			return refuseByTool(r, step, reasons.RefusedByTool, "%s deletes %s before it writes the object", step.Tool.Title, dropped.Ref)
+		}
+	}
+	return nil
+}
+
 // checkLastRelease finds an API version of the last release that keeps the tool from reading it.
 func checkLastRelease(p *change) (found finding.List) {
 	if !p.Release.Tool.ReadsLastRelease {
