@@ -48,6 +48,38 @@ func WithoutDropped(stored plan.Object, isOwn Manager, manifest []byte, isServer
 	return plan.Decode(data)
 }
 
+// WithoutNulls returns a manifest as a server-side apply reads it. There, null removes nothing: in
+// place of a stored map it counts as {}, so the defaults in that map stay.
+func WithoutNulls(manifest []byte, stored plan.Object) []byte {
+	var applied any
+	current, _ := asJSON(stored) // both were read from JSON
+	_ = json.Unmarshal(manifest, &applied)
+	replaceNulls(applied, current)
+	data, _ := json.Marshal(applied)
+	return data
+}
+
+func replaceNulls(applied, current any) {
+	items, _ := applied.([]any)
+	for _, item := range items {
+		named, _ := item.(map[string]any)
+		key, _ := json.Marshal(map[string]any{"name": named["name"]})
+		replaceNulls(item, child(current, "k:"+string(key)))
+	}
+	fields, _ := applied.(map[string]any)
+	for name, value := range fields {
+		stored := child(current, "f:"+name)
+		switch _, isMap := stored.(map[string]any); {
+		case value != nil:
+			replaceNulls(value, stored)
+		case isMap:
+			fields[name] = map[string]any{}
+		default:
+			delete(fields, name)
+		}
+	}
+}
+
 // asJSON returns a value as maps, lists, strings and float64.
 func asJSON(value any) (plain any, err error) {
 	data, err := json.Marshal(value)

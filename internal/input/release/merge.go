@@ -83,6 +83,9 @@ func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 		return nil, err
 	}
 	live, last := s.liveWithDefaults(), []byte(nil)
+	if s.Manager != "" {
+		written = patch.WithoutNulls(written, live)
+	}
 	hasManagers := len(live.GetManagedFields()) > 0
 	switch {
 	case hasManagers && (s.Manager != "" || s.Previous == nil && s.lastApplied() == ""):
@@ -110,8 +113,13 @@ func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 	}
 	obj.SetNamespace(s.Live.GetNamespace())
 	d, isDeployment := obj.(*appsv1.Deployment)
-	if isDeployment && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.keepsRollingUpdate(isOwn) {
-		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{}
+	if isDeployment && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && s.Manager != "" {
+		switch update := d.Spec.Strategy.RollingUpdate; {
+		case s.keepsRollingUpdate(isOwn):
+			d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{}
+		case update != nil && *update == (appsv1.RollingUpdateDeployment{}) && isNull(s.Sent(), rollingUpdate...):
+			d.Spec.Strategy.RollingUpdate = nil
+		}
 	}
 	return obj, nil
 }
@@ -142,20 +150,30 @@ func (s *Step) lastApplied() string {
 // a Deployment, since the tool does not own them. Then the API server refuses the strategy
 // Recreate.
 func (s *Step) keepsRollingUpdate(isOwn patch.Manager) bool {
-	path := []string{"spec", "strategy", "rollingUpdate"}
-	names := func(manifest *unstructured.Unstructured) bool {
-		_, isNamed, _ := unstructured.NestedFieldNoCopy(manifest.Object, path...)
-		return isNamed
+	names := func(manifest *unstructured.Unstructured, inner ...string) bool {
+		value, _, _ := unstructured.NestedFieldNoCopy(manifest.Object, slices.Concat(rollingUpdate, inner)...)
+		return value != nil
 	}
 	live, _ := s.Live.(*appsv1.Deployment)
 	switch {
-	case s.Manager == "" || live == nil || live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || names(s.Manifest):
+	case live == nil || live.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || names(s.Manifest):
 		return false
 	case len(live.ManagedFields) > 0:
-		ownsIt := func(entry metav1.ManagedFieldsEntry) bool { return isOwn(entry) && patch.Owns(entry, path...) }
+		ownsIt := func(entry metav1.ManagedFieldsEntry) bool { return isOwn(entry) && patch.Owns(entry, rollingUpdate...) }
 		return !slices.ContainsFunc(live.ManagedFields, ownsIt)
+	case s.Previous == nil:
+		return false
+	case isNull(s.Sent(), rollingUpdate...): // it removes only the fields that the tool has set
+		return !names(s.Previous, "maxSurge") || !names(s.Previous, "maxUnavailable")
 	}
-	return s.Previous != nil && !names(s.Previous)
+	return !names(s.Previous)
+}
+
+var rollingUpdate = []string{"spec", "strategy", "rollingUpdate"}
+
+func isNull(manifest *unstructured.Unstructured, path ...string) bool {
+	value, isNamed, _ := unstructured.NestedFieldNoCopy(manifest.Object, path...)
+	return isNamed && value == nil
 }
 
 // Conflicts returns the fields of other managers that a server-side apply may not change. kubectl

@@ -43,7 +43,7 @@ var shapes = []shape{
 			"replicas": {"replicas: 2,", "", "replicas: 3,"},
 			"strategy": {
 				"", "strategy: {type: Recreate},", "strategy: {rollingUpdate: {maxSurge: 2}},", "strategy: {type: RollingUpdate},",
-				"strategy: {type: Recreate, rollingUpdate: null},",
+				"strategy: {type: Recreate, rollingUpdate: null},", "strategy: {rollingUpdate: {maxSurge: 2, maxUnavailable: 0}},",
 			},
 			"selector": {"app: web", "app: web, tier: front"},
 			"image":    {"'web:1'", "'web:2'"},
@@ -52,9 +52,9 @@ var shapes = []shape{
 				"env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],",
 				risky + "env: [{name: C, value: a}, {name: C, value: b}],",
 			},
-			"probe":   {"", "readinessProbe: {httpGet: {port: 80}},", "readinessProbe: {tcpSocket: {port: 80}},"},
+			"probe":   {"", "readinessProbe: {httpGet: {port: 80}},", "readinessProbe: {tcpSocket: {port: 80}},", "readinessProbe: null,"},
 			"volume":  {"", "volumes: [{name: work, emptyDir: {}}],", "volumes: [{name: work, hostPath: {path: /work}}],"},
-			"nodes":   {"", "nodeSelector: {pool: a},", "nodeSelector: {zone: a},"},
+			"nodes":   {"", "nodeSelector: {pool: a},", "nodeSelector: {zone: a},", "nodeSelector: null,"},
 			"sidecar": {"", "{name: proxy, image: 'proxy:1'}"},
 			"more": {
 				"", "imagePullPolicy: Always,", "resources: {limits: {memory: 64Mi}},", "ports: [{containerPort: 80}],",

@@ -94,7 +94,7 @@ func (s *scene) write(w *Write) plan.Object {
 		obj.SetUID(live.GetUID())
 		obj.SetOwnerReferences(live.GetOwnerReferences())
 		stored, w.Refusal = send(s.cluster.Update, live)
-		w.IsRecreated = w.IsForced && apierrors.IsInvalid(w.Refusal)
+		w.IsRecreated = w.IsForced && w.Refusal != nil && !apierrors.IsForbidden(w.Refusal)
 		if w.IsRecreated {
 			obj, _ = release.Decode(w.Manifest) // it was decoded before
 		}
