@@ -71,12 +71,15 @@ func existingObject(r *apply.Request, step *release.Step) (found finding.List) {
 // lateNamespace finds an object that the tool writes before its new namespace.
 func lateNamespace(r *apply.Request, step *release.Step) finding.List {
 	name := step.Ref.Namespace
-	if name == "" || len(r.Observed.List("", name)) > 0 || r.Previous == nil && !r.Observed.HasAll("Namespace") {
+	if name == "" || r.Previous == nil && !r.Observed.HasAll("Namespace") {
 		return nil
 	}
 	for _, other := range r.Release.Steps {
 		if other.Ref.Kind != "Namespace" || other.Ref.Name != name || !other.IsNew() || other.Precedes(step) {
 			continue
+		}
+		if len(r.Observed.List("", name)) > 0 { // it exists
+			return nil
 		}
 		if step.Tool.CreatesNamespace && len(r.Namespaces()) == 1 { // then it is that of the release
 			return nil
