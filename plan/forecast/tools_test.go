@@ -152,6 +152,7 @@ func TestFolderOfDefinitions(t *testing.T) {
 			"warning DataDeleted CustomResourceDefinition widgets.example.com"},
 		{"and back", source("crds/all.yaml", definition) + web, source("templates/crd.yaml", definition) + web,
 			"refusal ObjectExists CustomResourceDefinition widgets.example.com"},
+		{"a base without comments", definition + deployment("", ""), source("crds/all.yaml", definition) + web, ""},
 		{"a removed file", source("crds/all.yaml", definition) + web, web, ""},
 		{"a removed template", source("templates/crd.yaml", definition) + web, web, "warning DataDeleted CustomResourceDefinition widgets.example.com"},
 	} {

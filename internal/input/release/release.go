@@ -218,9 +218,10 @@ func (r *Release) drop(previous []*Step) {
 		if old.Live != nil && !isObserved(old) && r.Tool.IsHook(old.Manifest) && !r.Tool.outlives(old.Manifest) {
 			r.Gone = append(r.Gone, old.Ref)
 		}
-		// Hooks and the folder crds/ are no part of a release, so an object that moves there is dropped.
+		// Hooks and the folder crds/ are no part of a release, so an object that moves there is
+		// dropped.
 		next := successors[Key(old.Ref)]
-		stays := next != nil && !next.IsHook && !next.comesFirst
+		stays := next != nil && !next.IsHook && (!next.comesFirst || old.folder != templates)
 		if old.Ref.Name == "" || r.Tool.IsHook(old.Manifest) || stays {
 			continue
 		}

@@ -27,8 +27,10 @@ func (p *change) accountFor(found finding.List) (unchecked []plan.Ref, notes fin
 	}
 	var whole, annotated []plan.Ref
 	for _, step := range p.Release.Steps {
+		// People apply by hand the definitions that Helm leaves out.
+		isLeftOut := step.Phase == release.Skipped && step.Ref.Kind != "CustomResourceDefinition"
 		switch key := release.Key(step.Ref); {
-		case step.Phase == release.Skipped || isRejected[key]:
+		case isLeftOut || isRejected[key]:
 		case !isChecked[key] && step.ChangesContent():
 			unchecked = append(unchecked, step.Ref)
 			if renderAdvice(step) == "" {
