@@ -26,8 +26,8 @@ func ThreeWay(stored plan.Object, last, manifest []byte) ([]byte, error) {
 	return threeWay(stored, last, manifest, false)
 }
 
-// ServerSide returns a stored object with the fields of a manifest, as JSON. Unlike a patch, it does
-// not clear the other members of a union, such as the old type of a volume.
+// ServerSide returns a stored object with the fields of a manifest, as JSON. Unlike a patch, it
+// does not clear the other members of a union, such as the old type of a volume.
 func ServerSide(stored plan.Object, manifest []byte) ([]byte, error) {
 	return threeWay(stored, nil, manifest, true)
 }
@@ -121,8 +121,8 @@ func unknownField() strategicpatch.LookupPatchMeta {
 	return replacing{LookupPatchMeta: strategicpatch.PatchMetaFromStruct{T: reflect.TypeFor[struct{}]()}}
 }
 
-// merge changes the fields of an object to those of a manifest. It removes fields that only the last
-// manifest had.
+// merge changes the fields of an object to those of a manifest. It removes fields that only the
+// last manifest had.
 func merge(current, last, applied map[string]any) map[string]any {
 	for key := range last {
 		if _, stays := applied[key]; !stays {

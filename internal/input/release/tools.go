@@ -68,7 +68,8 @@ type Tool struct {
 	order []string
 	// dryRunsFirst: the tool sends a dry run of all objects of a rank before it writes any.
 	dryRunsFirst bool
-	// isConcurrent: the tool does not wait for a deletion, and writes the objects of a kind at once.
+	// isConcurrent: the tool does not wait for a deletion, and writes the objects of a kind at
+	// once.
 	isConcurrent bool
 	// findsKindsFirst: the tool looks up all kinds before it writes a CustomResourceDefinition.
 	findsKindsFirst bool

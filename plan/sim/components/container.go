@@ -32,7 +32,8 @@ type container struct {
 // container returns a container with its behavior. If the container is held back, the status says
 // why.
 func (k *Kubelets) container(pod *corev1.Pod, status *corev1.ContainerStatus, isInit bool) container {
-	// The image in the status of a real pod has another name: "docker.io/library/web:1" for "web:1".
+	// The image in the status of a real pod has another name: "docker.io/library/web:1" for
+	// "web:1".
 	spec := pods.Container(pod, status.Name)
 	behavior, known := k.Images[spec.Image]
 	if !known {
