@@ -63,8 +63,9 @@ func (t *trial) differences(p prediction, real outcome) (found []string) {
 	return found
 }
 
-// allocated matches the fields in which each API server chooses other values.
-var allocated = regexp.MustCompile(`^spec\.(clusterIP|ipFamil|volumeName)|controller-uid$`)
+// allocated matches the fields in which each API server chooses other values. The shapes name a
+// node port only for the first port.
+var allocated = regexp.MustCompile(`^spec\.(clusterIP|ipFamil|volumeName)|controller-uid$|^spec\.ports\.1\.nodePort`)
 
 // defaults are the values that the simulated API server need not fill in, by their last keys.
 var defaults = strings.Fields(`apiVersion=v1 backoffLimit=6 completionMode=NonIndexed completions=1 dnsPolicy=ClusterFirst

@@ -60,6 +60,7 @@ func finalStateOf(result *apply.Result) finalState {
 	write(release.PreHook, release.Main)
 	for _, ref := range result.Removed() {
 		state.Exists[name(ref)] = false
+		state.Recreated = append(state.Recreated, name(ref)) // if a post hook brings it back
 	}
 	write(release.PostHook)
 	for _, obj := range slices.Concat(result.Previous, result.Manifests) {

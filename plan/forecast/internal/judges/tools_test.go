@@ -124,7 +124,8 @@ func flux(t *trial, previous, manifests []*unstructured.Unstructured, _ ...strin
 		},
 	}
 	_, err := manager.ApplyAllStaged(ctx, objects, options)
-	if apierrors.IsNotFound(err) { // it has deleted the object itself, and the controller tries again
+	// It may miss an object that it has just deleted itself. Then the controller tries again.
+	for try := 0; apierrors.IsNotFound(err) && try < len(objects); try++ {
 		_, err = manager.ApplyAllStaged(ctx, objects, options)
 	}
 	if err != nil {
