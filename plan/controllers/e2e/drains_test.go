@@ -64,7 +64,11 @@ func (d drained) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, tool
 	if want.isDone {
 		timeout = "--timeout=2m"
 	}
-	answer, err := kubectl.run("", append([]string{"drain", node, "--ignore-daemonsets", timeout}, flags...)...)
+	args := append([]string{"drain", node, "--ignore-daemonsets", timeout}, flags...)
+	answer, err := kubectl.run("", args...)
+	if want.isDone && strings.Contains(answer, "Timeout: request did not complete") {
+		answer, err = kubectl.run("", args...) // kubectl gives up if a busy API server times out
+	}
 	var got outcome
 	for range 60 { // a pod needs a while on another node
 		got = pods.outcome()
