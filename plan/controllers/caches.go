@@ -79,10 +79,12 @@ func (c *cache) get(namespace, name string) plan.Object {
 // controllerOf returns the controller of an object if it is of this kind. A kind that is not
 // observed controls nothing.
 func (c *cache) controllerOf(obj plan.Object) plan.Object {
-	if ref := metav1.GetControllerOfNoCopy(obj); ref != nil && c != nil {
-		if controller := c.get(obj.GetNamespace(), ref.Name); controller != nil && controller.GetUID() == ref.UID {
-			return controller
-		}
+	ref := metav1.GetControllerOfNoCopy(obj)
+	if c == nil || ref == nil || ref.Kind != c.kind.Kind {
+		return nil
+	}
+	if controller := c.get(obj.GetNamespace(), ref.Name); controller != nil && controller.GetUID() == ref.UID {
+		return controller
 	}
 	return nil
 }
