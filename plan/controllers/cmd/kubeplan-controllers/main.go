@@ -75,7 +75,9 @@ func run() error {
 	ctrl.SetLogger(textlogger.NewLogger(logging))
 
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(200) // saves CPU time. There is memory to spare: see the benchmark
+		// More than the default of 100 saves CPU time. With 200, BenchmarkCluster needs as much
+		// memory as with kube-controller-manager.
+		debug.SetGCPercent(150)
 	}
 
 	config, err := ctrl.GetConfig()
