@@ -23,7 +23,10 @@ func createNewReplicaSet(d deployment, sets replicaSets, observed Observed) (nex
 
 	rs := newReplicaSet(d, name, hashOf(collisionCount))
 	revisions.RecordRequest(&rs.ObjectMeta, &d.Spec.Template)
-	size := min(d.updatedReplicas, max(0, room(d, sets, nil)-reservedForStable(d, sets)))
+	size := min(d.updatedReplicas, room(d, sets, nil))
+	if stableLacksPods(d, sets) {
+		size = 0
+	}
 	setReplicas(d, rs, size)
 	syncMetadata(d, sets.old, rs)
 	events := scalingEvents(rs, 0, size)

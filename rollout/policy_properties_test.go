@@ -270,3 +270,26 @@ func TestScaleUpWithBrokenTemplateProperties(t *testing.T) {
 		})
 	}
 }
+
+// If the scale-up of the stable revision is refused, the canary is created first. There may be room
+// for all its pods.
+func TestRefusedScaleUpWithBrokenTemplateProperties(t *testing.T) {
+	for _, partition := range []string{"1", "4", "25%", "50%", "75%"} {
+		for _, replicas := range []int32{5, 8, 12} {
+			for _, surge := range []int{1, 2, 8} {
+				for refusals := 1; refusals <= 3; refusals++ {
+					s := begin(t, 3, 4, "partition: "+partition, limits(surge, 0))
+					s.SetImage("bad", components.Behavior{Missing: true})
+					s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
+					s.edit("one edit", 5*minute, func(d *appsv1.Deployment) {
+						d.Spec.Replicas, d.Spec.Template = &replicas, template("bad")
+					})
+					if s.web().Status.AvailableReplicas < replicas {
+						t.Errorf("partition %s, %d replicas, maxSurge %d, %d refusals: %s",
+							partition, replicas, surge, refusals, s.pods())
+					}
+				}
+			}
+		}
+	}
+}

@@ -90,13 +90,12 @@ func stableGrowsFirst(d deployment, sets replicaSets, final sizes) (size int, co
 	return size, size > max(final[sets.stable], replicas(sets.stable))
 }
 
-// reservedForStable returns the room that a canary must leave when its ReplicaSet is created. The
-// stable ReplicaSet may lack pods at that time: its scale-up was refused, or it had no pods.
-func reservedForStable(d deployment, sets replicaSets) int {
-	if sets.stable == nil || d.updatedReplicas >= d.desired {
-		return 0
-	}
-	return max(0, neededStablePods(d, sets)-replicas(sets.stable))
+// stableLacksPods reports whether a canary has to be created without pods, so that the stable
+// ReplicaSet grows first. The stable ReplicaSet may lack pods at that time: its scale-up was refused,
+// or it had no pods. If the canary had its whole size, nothing would show stableGrowsFirst the
+// scale-up.
+func stableLacksPods(d deployment, sets replicaSets) bool {
+	return sets.stable != nil && d.updatedReplicas < d.desired && replicas(sets.stable) < neededStablePods(d, sets)
 }
 
 // firstToGrow returns the first ReplicaSet that is below its final size and has room to grow, and

@@ -78,7 +78,7 @@ var scopes = []plannertest.Search{
 			},
 		},
 	}},
-	{Name: "Deployment with a partition and a refused write", States: 14855, Scope: plantest.Scope{
+	{Name: "Deployment with a partition and a refused write", States: 14798, Scope: plantest.Scope{
 		Subject:   withRefusal.Subject,
 		Policy:    rollout.Policy{Partition: intstr.FromInt32(1)},
 		Faults:    withRefusal.Faults,
