@@ -91,11 +91,13 @@ type history struct {
 	lag                          time.Duration // of the ReplicaSet controller
 
 	images    int
+	faults    int // that have not happened yet
 	current   string
 	stable    string // empty until a revision is rolled out
 	former    string // the revision that was stable before
 	isUndo    bool   // the current revision was rolled out before
 	isAborted bool
+	isRaised  bool   // the partition was raised, and the stable revision does not have its pods yet
 	cordoned  string // a node
 	isFull    bool   // the API server refuses all new pods
 }
@@ -164,14 +166,21 @@ func (h *history) admit(obj plan.Object) error {
 	return nil
 }
 
-// failOnce makes one update of a ReplicaSet fail, after some that succeed.
+// failOnce makes one update of a ReplicaSet fail, after some that succeed. If no update comes, the
+// faults add up. They must not while the new ReplicaSet is refused: the backoff is then 1000 s, as
+// in Kubernetes, and several faults in a row would outlast the deadline.
 func (h *history) failOnce(skip int) {
 	webhookDown := func(plan.Ref) error { return apierrors.NewInternalError(errors.New("no webhook")) }
 	answer := []func(plan.Ref) error{apiserver.Modified, apiserver.OverQuota, webhookDown}[h.pick(0, 1, 2)]
+	if h.is(refusedSet) && h.faults > 0 {
+		return
+	}
+	h.faults++
 	h.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: 1, Answer: func(target plan.Ref) error {
 		if skip--; skip >= 0 {
 			return nil
 		}
+		h.faults--
 		return answer(target)
 	}})
 }
@@ -269,6 +278,7 @@ func (h *history) scaleToZeroAndBack() {
 }
 
 func (h *history) setPartition(percent int, wait time.Duration) {
+	h.isRaised = h.isRaised || percent > h.percent
 	h.percent = percent
 	h.policy(h.annotation(), wait)
 }
@@ -320,6 +330,7 @@ func (h *history) rest() {
 		h.isAborted = h.isAborted || h.aborts && h.stable != "" && h.canary() > 0
 	}
 	h.checkPromises()
+	h.isRaised = h.isRaised && h.count()[h.stable] < h.replicas-h.canary()
 }
 
 func (h *history) promise(sentence string, isKept bool) {
@@ -366,6 +377,14 @@ func (h *history) checkPartitionReached() {
 	}
 }
 
+// waitsForSurge reports whether the one documented exception applies: a raised partition "waits while
+// a broken canary uses up maxSurge beside the pods of an earlier canary".
+func (h *history) waitsForSurge(count map[string]int, total int) bool {
+	hasBrokenCanary := !h.is(goodImage) && count[h.current] > 0
+	hasEarlierCanary := count[h.stable]+count[h.current] < total
+	return h.isRaised && hasBrokenCanary && hasEarlierCanary && total == h.replicas+h.surge
+}
+
 func (h *history) checkPromises() {
 	count, total := h.count(), 0
 	for _, n := range count {
@@ -381,8 +400,8 @@ func (h *history) checkPromises() {
 	}
 	h.promise("minimum availability", ready >= h.replicas-h.unavailable)
 	h.promise("surgeOnDrain adds a pod for each pod that leaves", replacements == 0 || ready >= h.replicas+replacements)
-	hasTwoCanaries := !h.is(goodImage) && count[h.current] > 0 && count[h.stable]+count[h.current] < total
-	h.promise("the partition keeps pods at the stable revision", hasTwoCanaries || count[h.stable] >= h.replicas-h.canary())
+	h.promise("the partition keeps pods at the stable revision",
+		count[h.stable] >= h.replicas-h.canary() || h.waitsForSurge(count, total))
 	switch {
 	case h.current == h.stable, h.isAborted:
 		h.promise("the stable revision has all pods", count[h.stable] == total && total == h.replicas+replacements)
@@ -392,6 +411,16 @@ func (h *history) checkPromises() {
 		h.promise("a further change of the template replaces the canary", count[h.stable]+count[h.current] == total)
 		h.promise("a rollout at its partition is held", isHeld && h.reason("Progressing") == "RolloutHeld")
 	case h.is(refusedSet):
-		h.promise("the Deployment is still scaled", total >= h.replicas)
+		h.promise("the Deployment is still scaled", total+h.countRefusedPods() >= h.replicas)
 	}
+}
+
+// countRefusedPods counts the replicas of an earlier canary whose pods the API server refuses.
+func (h *history) countRefusedPods() (count int) {
+	for _, rs := range sim.List[*appsv1.ReplicaSet](h.Cluster, "default") {
+		if strings.HasPrefix(imageOf(&rs.Spec.Template.Spec), refusedPods) {
+			count += int(*rs.Spec.Replicas)
+		}
+	}
+	return count
 }
