@@ -126,7 +126,7 @@ func readSteerFields(name, annotation string) (steerFields, error) {
 	known := fieldNames[steerFields]()
 	for _, field := range slices.Sorted(maps.Keys(fields)) {
 		if !slices.Contains(known, field) {
-			return read, fmt.Errorf("%s: unknown field %q: choose from %s", name, field, strings.Join(known, ", "))
+			return read, fmt.Errorf("%s: unknown field %q. Choose from %s", name, field, strings.Join(known, ", "))
 		}
 	}
 	data, err := json.Marshal(fields)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -47,7 +46,7 @@ func WhyNotSteered(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.F
 	}
 	return &finding.Finding{
 		Reason: reasons.InvalidPolicy,
-		Cause:  "steering replaces no pod: " + strings.Replace(err.Error(), ": choose from ", ". Choose from ", 1),
+		Cause:  "steering replaces no pod: " + err.Error(),
 		Fixes:  fix.Edit(plan.RefTo(sts)).With("or edit the StatefulSet that the message names"),
 	}
 }
