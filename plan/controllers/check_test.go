@@ -20,6 +20,7 @@ import (
 	featurestesting "k8s.io/client-go/features/testing"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers"
@@ -110,6 +111,17 @@ func TestWhatIsMissing(t *testing.T) {
 
 	featurestesting.SetFeatureDuringTest(t, features.AtomicFIFO, false)
 	expect(add("rs"), "the feature AtomicFIFO of client-go is off")
+}
+
+// Most clusters lack the admission plugin that asks for the permission to update finalizers.
+func TestFinalizersNeedNoPermission(t *testing.T) {
+	t.Parallel()
+	c := testenv.Start(t, func(env *envtest.Environment) {
+		env.ControlPlane.GetAPIServer().Configure().Disable("enable-admission-plugins")
+	})
+	config := grant(t, c, "operator", []string{""}, "replicasets", "replicasets/status", "pods", "events")
+	controller := controllers.Controller[*appsv1.ReplicaSet]{Planner: workloads.ReplicaSet(replicaset.Policy{})}
+	succeed(t, controller.SetupWithManager(emptyManager(t, config)))
 }
 
 func newController[T client.Object]() controllers.Controller[T] {

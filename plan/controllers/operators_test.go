@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -34,6 +34,7 @@ func TestOperators(t *testing.T) {
 	for name, test := range map[string]func(*testing.T, tenant){
 		"the server drops a field":    testDroppedField,
 		"namespaces with Roles":       testRoles,
+		"pods of unwatched Jobs":      testUnwatchedJobs,
 		"cluster-scoped":              testClusterScoped,
 		"custom children":             testCustomChildren,
 		"mistakes in the setup":       testSetupMistakes,
@@ -94,23 +95,52 @@ func testRoles(t *testing.T, first tenant) {
 	}
 }
 
+// The manager watches pods in a namespace in which it does not watch Jobs. It must not take these
+// Jobs for deleted, and remove the finalizer by which another controller counts their pods.
+func testUnwatchedJobs(t *testing.T, n tenant) {
+	other := newTenant(t, n.Cluster)
+	owner := &metav1.ObjectMeta{Name: "task", UID: "task"}
+	deletedPod := func(n tenant) *corev1.Pod {
+		pod := &corev1.Pod{ObjectMeta: n.widget().ObjectMeta, Spec: n.widget().Spec.Template.Spec}
+		pod.Finalizers = []string{batchv1.JobTrackingFinalizer}
+		pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(owner, batchv1.SchemeGroupVersion.WithKind("Job"))}
+		n.create(pod)
+		succeed(t, n.Delete(t.Context(), pod))
+		return pod
+	}
+	exists := func(pod *corev1.Pod) bool {
+		err := n.Get(t.Context(), client.ObjectKeyFromObject(pod), pod)
+		succeed(t, client.IgnoreNotFound(err))
+		return err == nil
+	}
+	foreign := deletedPod(other)
+	planner, _ := workloads.Find("Job")
+	n.run(n.manager(n.Config, func(options *cache.Options) {
+		both := map[string]cache.Config{n.namespace: {}, other.namespace: {}}
+		options.ByObject = map[client.Object]cache.ByObject{&corev1.Pod{}: {Namespaces: both}}
+	}), controllers.Controller[*batchv1.Job]{Planner: planner})
+	for range 2 { // the second pod comes after the first plans
+		own := deletedPod(n)
+		n.await("the cleanup", func() bool { return !exists(own) })
+	}
+	if !exists(foreign) || len(foreign.Finalizers) == 0 {
+		t.Error("the pod in the other namespace has lost its finalizer")
+	}
+}
+
 // A cluster-scoped agent has a pod on each node, and restarts when its ConfigMap changes.
 func testClusterScoped(t *testing.T, n tenant) {
 	controller := plannedAs[string]("DaemonSet")
 	inner := controller.Planner.Plan
-	var lastPlan atomic.Int64
 	controller.Planner.Observes = append(controller.Planner.Observes, "ConfigMap")
 	controller.Planner.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		lastPlan.Store(time.Now().UnixNano())
 		ds := workload.(*appsv1.DaemonSet).DeepCopy()
 		for _, settings := range observed.List("ConfigMap") {
 			ds.Spec.Template.Annotations = settings.(*corev1.ConfigMap).Data
 		}
 		return inner(ds, observed)
 	}
-	awaitRest := func() { // then only an event can wake the controller
-		n.await("rest", func() bool { return time.Since(time.Unix(0, lastPlan.Load())) > 1200*time.Millisecond })
-	}
+	awaitRest := n.watchPlans(&controller.Planner)
 	n.run(n.manager(n.Config), controller)
 	agent := &nodeAgent{Spec: n.widget().Spec}
 	agent.Name, agent.Labels = "agent", map[string]string{"namespace": n.namespace}
@@ -162,17 +192,25 @@ func testCustomChildren(t *testing.T, n tenant) {
 		result.Actions = []plan.Action{action}
 		return result, nil
 	}
-	n.run(n.manager(n.Config), controllers.Controller[*widget]{Planner: workloads.Kind{Observes: []string{parts}, Plan: planParts}})
+	planner := workloads.Kind{Observes: []string{parts}, Plan: planParts}
+	awaitRest := n.watchPlans(&planner)
+	n.run(n.manager(n.Config), controllers.Controller[*widget]{Planner: planner})
 	w, list := n.widget(), &customList[bool]{}
 	n.create(w)
 	n.await("two parts", func() bool { n.list(list); return len(list.Items) == 2 })
+	awaitRest()
 	succeed(t, n.Delete(t.Context(), &list.Items[0]))
 	n.await("a replacement", func() bool { n.list(list); return len(list.Items) == 2 })
 	n.patch(w, `{"spec": {"replicas": 1}}`)
-	n.await("one part with a status", func() bool {
+	hasStatus := func() bool {
 		n.list(list)
 		return len(list.Items) == 1 && list.Items[0].Status.Replicas == 1
-	})
+	}
+	n.await("one part with a status", hasStatus)
+	awaitRest()
+	list.Items[0].Status.Replicas = 0
+	succeed(t, n.Status().Update(t.Context(), &list.Items[0]))
+	n.await("the status again", hasStatus)
 }
 
 func testSetupMistakes(t *testing.T, n tenant) {

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -231,6 +233,20 @@ func (n tenant) await(what string, isTrue func() bool) {
 		}
 		return fmt.Sprintf("still waiting for %s, with %d pods and the events %q", what, len(n.pods()), n.events())
 	})
+}
+
+// watchPlans wraps a planner, and returns a function that waits until it has stopped planning. Then
+// only an event can wake the controller.
+func (n tenant) watchPlans(planner *workloads.Kind) (awaitRest func()) {
+	inner := planner.Plan
+	var lastPlan atomic.Int64
+	planner.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		lastPlan.Store(time.Now().UnixNano())
+		return inner(workload, observed)
+	}
+	return func() {
+		n.await("rest", func() bool { return time.Since(time.Unix(0, lastPlan.Load())) > 1200*time.Millisecond })
+	}
 }
 
 // awaitPods waits until the namespace has so many pods, and all of them run.
