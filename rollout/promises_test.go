@@ -380,9 +380,17 @@ func (h *history) checkPartitionReached() {
 // waitsForSurge reports whether the one documented exception applies: a raised partition "waits while
 // a broken canary uses up maxSurge beside the pods of an earlier canary".
 func (h *history) waitsForSurge(count map[string]int, total int) bool {
-	hasBrokenCanary := !h.is(goodImage) && count[h.current] > 0
-	hasEarlierCanary := count[h.stable]+count[h.current] < total
-	return h.isRaised && hasBrokenCanary && hasEarlierCanary && total == h.replicas+h.surge
+	refused := h.countRefusedPods()
+	broken, earlier := refused, 0
+	for image, n := range count {
+		switch {
+		case strings.HasPrefix(image, missingImage):
+			broken += n
+		case image != h.stable && image != h.current:
+			earlier += n
+		}
+	}
+	return h.isRaised && broken > 0 && earlier > 0 && total+refused == h.replicas+h.surge
 }
 
 func (h *history) checkPromises() {
@@ -415,7 +423,7 @@ func (h *history) checkPromises() {
 	}
 }
 
-// countRefusedPods counts the replicas of an earlier canary whose pods the API server refuses.
+// countRefusedPods counts the replicas of the ReplicaSets whose pods the API server refuses.
 func (h *history) countRefusedPods() (count int) {
 	for _, rs := range sim.List[*appsv1.ReplicaSet](h.Cluster, "default") {
 		if strings.HasPrefix(imageOf(&rs.Spec.Template.Spec), refusedPods) {
