@@ -293,3 +293,28 @@ func TestRefusedScaleUpWithBrokenTemplateProperties(t *testing.T) {
 		}
 	}
 }
+
+// The pods of an earlier canary count as available, so the stable revision may need no more than
+// its share. A broken canary must not take that room while the scale-up is refused.
+func TestRefusedScaleUpBesideEarlierCanaryProperties(t *testing.T) {
+	for _, partition := range []string{"2", "25%", "50%", "75%"} {
+		for _, replicas := range []int32{5, 6, 8} {
+			for _, surge := range []int{1, 2} {
+				for refusals := range 3 {
+					s := begin(t, 3, 4, "partition: "+partition, limits(surge, 0))
+					s.SetImage("bad", components.Behavior{Missing: true})
+					s.image("good", 5*minute)
+					s.image("bad", 5*minute)
+					if refusals > 0 {
+						s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
+					}
+					s.scale(replicas, 5*minute)
+					if s.web().Status.AvailableReplicas < replicas {
+						t.Errorf("partition %s, %d replicas, maxSurge %d, %d refusals: %s",
+							partition, replicas, surge, refusals, s.pods())
+					}
+				}
+			}
+		}
+	}
+}

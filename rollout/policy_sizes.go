@@ -87,7 +87,7 @@ func stableGrowsFirst(d deployment, sets replicaSets, final sizes) (size int, co
 		return 0, false
 	}
 	size = min(neededStablePods(d, sets), d.maxPods-sum(others, replicas))
-	return size, size > max(final[sets.stable], replicas(sets.stable))
+	return max(size, final[sets.stable]), size > replicas(sets.stable)
 }
 
 // stableLacksPods reports whether a canary has to be created without pods, so that the stable
