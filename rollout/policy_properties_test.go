@@ -274,41 +274,51 @@ func TestScaleUpWithBrokenTemplateProperties(t *testing.T) {
 // If the scale-up of the stable revision is refused, the canary is created first. There may be room
 // for all its pods.
 func TestRefusedScaleUpWithBrokenTemplateProperties(t *testing.T) {
-	for _, partition := range []string{"1", "4", "25%", "50%", "75%"} {
-		for _, replicas := range []int32{5, 8, 12} {
-			for _, surge := range []int{1, 2, 8} {
-				for refusals := 1; refusals <= 3; refusals++ {
-					s := begin(t, 3, 4, "partition: "+partition, limits(surge, 0))
-					s.SetImage("bad", components.Behavior{Missing: true})
-					s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
-					s.edit("one edit", 5*minute, func(d *appsv1.Deployment) {
-						d.Spec.Replicas, d.Spec.Template = &replicas, template("bad")
-					})
-					if s.web().Status.AvailableReplicas < replicas {
-						t.Errorf("partition %s, %d replicas, maxSurge %d, %d refusals: %s",
-							partition, replicas, surge, refusals, s.pods())
-					}
-				}
-			}
-		}
-	}
+	scaleUps{
+		partitions: []string{"1", "4", "25%", "50%", "75%"},
+		replicas:   []int32{5, 8, 12},
+		surges:     []int{1, 2, 8},
+		refusals:   []int{1, 2, 3},
+	}.check(t)
 }
 
 // The pods of an earlier canary count as available, so the stable revision may need no more than
 // its share. A broken canary must not take that room while the scale-up is refused.
 func TestRefusedScaleUpBesideEarlierCanaryProperties(t *testing.T) {
-	for _, partition := range []string{"2", "25%", "50%", "75%"} {
-		for _, replicas := range []int32{5, 6, 8} {
-			for _, surge := range []int{1, 2} {
-				for refusals := range 3 {
+	scaleUps{
+		images:     []string{"good", "bad"},
+		partitions: []string{"2", "25%", "50%", "75%"},
+		replicas:   []int32{5, 6, 8},
+		surges:     []int{1, 2},
+		refusals:   []int{0, 1, 2},
+	}.check(t)
+}
+
+// scaleUps are edits that scale up a Deployment of 4 pods, and give it the image "bad".
+type scaleUps struct {
+	images           []string // are set one after the other, before the edit
+	partitions       []string
+	replicas         []int32
+	surges, refusals []int
+}
+
+// check tries all combinations. In each, all replicas must become available.
+func (u scaleUps) check(t *testing.T) {
+	for _, partition := range u.partitions {
+		for _, replicas := range u.replicas {
+			for _, surge := range u.surges {
+				for _, refusals := range u.refusals {
 					s := begin(t, 3, 4, "partition: "+partition, limits(surge, 0))
 					s.SetImage("bad", components.Behavior{Missing: true})
-					s.image("good", 5*minute)
-					s.image("bad", 5*minute)
+					for _, image := range u.images {
+						s.image(image, 5*minute)
+					}
 					if refusals > 0 {
 						s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
 					}
-					s.scale(replicas, 5*minute)
+					s.edit("one edit", 5*minute, func(d *appsv1.Deployment) {
+						d.Spec.Replicas, d.Spec.Template = &replicas, template("bad")
+					})
 					if s.web().Status.AvailableReplicas < replicas {
 						t.Errorf("partition %s, %d replicas, maxSurge %d, %d refusals: %s",
 							partition, replicas, surge, refusals, s.pods())
