@@ -90,10 +90,9 @@ func stableGrowsFirst(d deployment, sets replicaSets, final sizes) (size int, co
 	return max(size, final[sets.stable]), size > replicas(sets.stable)
 }
 
-// stableLacksPods reports whether a canary has to be created without pods, so that the stable
-// ReplicaSet grows first. The stable ReplicaSet may lack pods at that time: its scale-up was refused,
-// or it had no pods. If the canary had its whole size, nothing would show stableGrowsFirst the
-// scale-up.
+// stableLacksPods reports whether the stable ReplicaSet has too few pods for minimum availability.
+// That happens if its scale-up was refused, or if it had no pods. A new canary then starts without
+// pods. Otherwise it could start with its final size, and stableGrowsFirst would miss the scale-up.
 func stableLacksPods(d deployment, sets replicaSets) bool {
 	return sets.stable != nil && d.updatedReplicas < d.desired && replicas(sets.stable) < neededStablePods(d, sets)
 }

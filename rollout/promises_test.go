@@ -166,9 +166,9 @@ func (h *history) admit(obj plan.Object) error {
 	return nil
 }
 
-// failOnce makes one update of a ReplicaSet fail, after some that succeed. If no update comes, the
-// faults add up. They must not while the new ReplicaSet is refused: the backoff is then 1000 s, as
-// in Kubernetes, and several faults in a row would outlast the deadline.
+// failOnce makes one update of a ReplicaSet fail, after some that succeed. A fault waits until an
+// update comes. While the new ReplicaSet is refused, no second fault is added. The backoff is then
+// 1000 s, as in Kubernetes, so several faults would last longer than the deadline.
 func (h *history) failOnce(skip int) {
 	webhookDown := func(plan.Ref) error { return apierrors.NewInternalError(errors.New("no webhook")) }
 	answer := []func(plan.Ref) error{apiserver.Modified, apiserver.OverQuota, webhookDown}[h.pick(0, 1, 2)]
@@ -377,8 +377,8 @@ func (h *history) checkPartitionReached() {
 	}
 }
 
-// waitsForSurge reports whether the one documented exception applies: a raised partition "waits while
-// a broken canary uses up maxSurge beside the pods of an earlier canary".
+// waitsForSurge reports whether a raised partition may wait. The comment of Policy allows that in
+// one case: a broken canary uses all of maxSurge, and an earlier canary still has pods.
 func (h *history) waitsForSurge(count map[string]int, total int) bool {
 	refused := h.countRefusedPods()
 	broken, earlier := refused, 0

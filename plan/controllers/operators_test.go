@@ -95,8 +95,8 @@ func testRoles(t *testing.T, first tenant) {
 	}
 }
 
-// The manager watches pods in a namespace in which it does not watch Jobs. It must not take these
-// Jobs for deleted, and remove the finalizer by which another controller counts their pods.
+// The manager watches the pods of a namespace, but not its Jobs. These Jobs may still exist. So
+// their pods must keep the finalizer: another controller needs it to count them.
 func testUnwatchedJobs(t *testing.T, n tenant) {
 	other := newTenant(t, n.Cluster)
 	owner := &metav1.ObjectMeta{Name: "task", UID: "task"}
