@@ -1,0 +1,101 @@
+package pods
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// This file reads the crashes of containers from their status. A pod that is ready may be between
+// two crashes, and restartCount covers the whole life of a pod. So neither is proof by itself.
+
+// BackOffReset is how long a container has to run until the kubelet forgets its earlier crashes.
+const BackOffReset = 10 * time.Minute
+
+// RunToOutlive returns how long a restarted container has to run until it has outlived its last
+// run: twice as long as that run, plus a margin. The result is at most longest.
+func RunToOutlive(last *corev1.ContainerStateTerminated, margin, longest time.Duration) time.Duration {
+	return min(2*lengthOf(last)+margin, longest)
+}
+
+// lengthOf returns how long a run lasted. The runtime reports the year 1970 as the start of a
+// container that it could not start.
+func lengthOf(run *corev1.ContainerStateTerminated) time.Duration {
+	if run.StartedAt.Unix() <= 0 {
+		return 0
+	}
+	return max(0, run.FinishedAt.Sub(run.StartedAt.Time))
+}
+
+// IsLost reports whether the kubelet has not seen how a run ended, as after a reboot of the node.
+func IsLost(run *corev1.ContainerStateTerminated) bool {
+	return run.Reason == "Unknown" || run.Reason == "ContainerStatusUnknown"
+}
+
+// SteadyAt returns when each running container of the pod will have outlived its last crash. Until
+// then, the pod may be between two crashes. The time is zero if no running container has crashed.
+//
+// A reboot, a clean exit of a sidecar, and the end of a run that lasted longer than longest are no
+// crashes. A clean exit of the main container is one: a failed liveness probe can cause it.
+func SteadyAt(pod *corev1.Pod, longest time.Duration) (at time.Time) {
+	for _, c := range Statuses(pod) {
+		last, running := c.LastTerminationState.Terminated, c.State.Running
+		if last == nil || running == nil {
+			continue
+		}
+		isCleanExit := last.ExitCode == 0 && c.Name != mainContainer(pod)
+		if !isCleanExit && !IsLost(last) && lengthOf(last) <= longest {
+			at = Latest(at, running.StartedAt.Add(RunToOutlive(last, Patience, longest)))
+		}
+	}
+	return at
+}
+
+// mainContainer returns the name of the container that kubectl chooses by default.
+func mainContainer(pod *corev1.Pod) string {
+	if len(pod.Spec.Containers) == 0 {
+		return ""
+	}
+	return cmp.Or(pod.Annotations["kubectl.kubernetes.io/default-container"], pod.Spec.Containers[0].Name)
+}
+
+// IsBackingOff reports whether a container is in CrashLoopBackOff.
+func IsBackingOff(c corev1.ContainerStatus) bool {
+	return c.State.Waiting != nil && c.State.Waiting.Reason == "CrashLoopBackOff"
+}
+
+// growingBackOffs are the delays of the first restarts in a row. All later restarts have the same
+// delay, which is maxBackOff unless the kubelet is configured otherwise.
+var growingBackOffs = []time.Duration{
+	10 * time.Second, 20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second,
+}
+
+const maxBackOff = 5 * time.Minute
+
+// timeInCrashLoop estimates how long a container had been crashing before its last crash. Each
+// restart beyond the fifth counts as one back-off, so 7 restarts are 10 minutes. The result is 0
+// while the back-off still grows: then the loop has just begun, and further restarts are old.
+func timeInCrashLoop(c corev1.ContainerStatus) time.Duration {
+	last := c.LastTerminationState.Terminated
+	if !IsBackingOff(c) || last == nil || lengthOf(last) > BackOffReset {
+		return 0
+	}
+	// The message is "back-off 5m0s restarting failed container=...".
+	amount, _, _ := strings.Cut(strings.TrimPrefix(c.State.Waiting.Message, "back-off "), " ")
+	backOff, err := time.ParseDuration(amount)
+	if err != nil && lengthOf(last) <= Patience {
+		backOff = maxBackOff // without the message, only a short run is a sign of a loop
+	}
+	if backOff <= 0 || slices.Contains(growingBackOffs, backOff) {
+		return 0
+	}
+	const enough = 1 << 20 // more restarts could overflow
+	restarts := min(max(0, int(c.RestartCount)-len(growingBackOffs)), enough)
+	return time.Duration(restarts) * min(backOff, maxBackOff)
+}
+
+// Latest returns the latest of one or more times.
+func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
