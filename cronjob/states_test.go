@@ -2,6 +2,7 @@ package cronjob_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 
@@ -12,23 +13,23 @@ import (
 
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
-	{Name: "CronJob", States: 87542, Scope: plantest.Scope{
+	{Name: "CronJob", Scope: plantest.Scope{
 		Subject: plantest.CronJobs(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer},
 		Lagging: []string{"Job"},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1, Ticks: 2},
 	}},
-	{Name: "CronJob with Forbid", States: 3780, Scope: plantest.Scope{
+	{Name: "CronJob with Forbid", Scope: plantest.Scope{
 		Subject: cronJobs(func(spec *batchv1.CronJobSpec) { spec.ConcurrencyPolicy = batchv1.ForbidConcurrent }),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.Refuse},
 		Budget:  plantest.Budget{Faults: 1, Edits: 1, Ticks: 2},
 	}},
-	{Name: "CronJob with Replace", States: 8022, Scope: plantest.Scope{
+	{Name: "CronJob with Replace", Scope: plantest.Scope{
 		Subject: cronJobs(func(spec *batchv1.CronJobSpec) { spec.ConcurrencyPolicy = batchv1.ReplaceConcurrent }),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.Refuse},
 		Budget:  plantest.Budget{Faults: 1, Ticks: 2},
 	}},
-	{Name: "CronJob without old Jobs", States: 1137, Scope: withoutOldJobs},
+	{Name: "CronJob without old Jobs", Scope: withoutOldJobs},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }

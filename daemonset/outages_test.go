@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -17,13 +18,13 @@ import (
 )
 
 var outages = []plannertest.Outage{
-	{Search: plannertest.Search{Name: "a node is cut off when its daemon stops", States: 34, Scope: daemons(map[string]plantest.Defect{"web:1": plantest.CutsOffNode})},
+	{Search: plannertest.Search{Name: "a node is cut off when its daemon stops", Scope: daemons(map[string]plantest.Defect{"web:1": plantest.CutsOffNode})},
 		Mistake: plannertest.Observing(func(obj, _ plan.Object) { // the node was down before
 			if node, isNode := obj.(*corev1.Node); isNode && len(node.Status.Conditions) > 0 {
 				node.Status.Conditions[0].LastTransitionTime = metav1.Time{}
 			}
 		})},
-	{Search: plannertest.Search{Name: "two revisions of a daemon break their nodes", States: 52, Scope: daemons(map[string]plantest.Defect{"web:2": plantest.BreaksNode, "web:3": plantest.BreaksNode})},
+	{Search: plannertest.Search{Name: "two revisions of a daemon break their nodes", Scope: daemons(map[string]plantest.Defect{"web:2": plantest.BreaksNode, "web:3": plantest.BreaksNode})},
 		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { // every old revision is harmless
 			if !podstate.IsReady(pod) {
 				pod.CreationTimestamp = metav1.Time{}

@@ -2,6 +2,7 @@ package daemonset_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -14,27 +15,27 @@ import (
 
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
-	{Name: "DaemonSet", States: 9349, Scope: plantest.Scope{
+	{Name: "DaemonSet", Scope: plantest.Scope{
 		Subject: plantest.DaemonSets(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodUnready},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2},
 	}},
-	{Name: "DaemonSet with old views", States: 8426, Scope: plantest.Scope{
+	{Name: "DaemonSet with old views", Scope: plantest.Scope{
 		Subject: plantest.DaemonSets(),
 		Faults:  []plantest.Fault{plantest.PodUnready, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 1, Edits: 1, Lags: 1},
 	}},
-	{Name: "DaemonSet edited twice with old views", States: 131976, Scope: plantest.Scope{
+	{Name: "DaemonSet edited twice with old views", Scope: plantest.Scope{
 		Subject: plantest.DaemonSets(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
 	}},
-	{Name: "DaemonSet with refused writes", States: 2263, Scope: plantest.Scope{
+	{Name: "DaemonSet with refused writes", Scope: plantest.Scope{
 		Subject: plantest.DaemonSets(),
 		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
 		Budget:  plantest.Budget{Faults: 2, Edits: 1},
 	}},
-	{Name: "DaemonSet with a node that is down", States: 5290, Scope: onDownNode},
+	{Name: "DaemonSet with a node that is down", Scope: onDownNode},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -134,8 +135,6 @@ func withBusyPods() plantest.Subject {
 
 func TestRulesWithKeep(t *testing.T) { plantest.CheckRules(t, withBusyPods()) }
 
-func TestManyPlansWithKeep(t *testing.T) { plannertest.CheckManyPlans(t, withBusyPods()) }
-
 // pool is a ReplicaSet whose pods get work and finish it, while users scale the ReplicaSet.
 func pool() plantest.Subject {
 	subject := plantest.ReplicaSets()
@@ -149,14 +148,15 @@ func pool() plantest.Subject {
 	return subject
 }
 
-func TestHistoriesWithKeep(t *testing.T) {
-	scope := plannertest.Troubled(plantest.Strict(pool()))
-	scope.Policy = keepBusy
-	plantest.CheckHistories(t, scope)
+// troubledPool has the policy Keep in all its snapshots and histories.
+func troubledPool() plantest.Scope {
+	scope := plannertest.Troubled(withBusyPods())
+	scope.Edits, scope.Policy = pool().Edits, keepBusy
+	return scope
 }
 
 var keepScopes = []plannertest.Search{
-	{Name: "a pod gets work while the cache lags", States: 1334, Scope: plantest.Scope{
+	{Name: "a pod gets work while the cache lags", Scope: plantest.Scope{
 		Subject: pool(),
 		Policy:  keepBusy,
 		Lagging: []string{"Pod"},
@@ -166,7 +166,7 @@ var keepScopes = []plannertest.Search{
 			"the scale-down is held": func(at plantest.Snapshot) bool { return hasCondition(at, "RolloutHeld") },
 		},
 	}},
-	{Name: "a pod gets work while the host fails", States: 4742, Scope: plantest.Scope{
+	{Name: "a pod gets work while the host fails", Scope: plantest.Scope{
 		Subject: pool(),
 		Policy:  keepBusy,
 		Lagging: []string{"Pod"},
@@ -175,7 +175,7 @@ var keepScopes = []plannertest.Search{
 	}},
 }
 
-func TestStatesWithKeep(t *testing.T) { plannertest.CheckStates(t, keepScopes) }
+func TestKeepStates(t *testing.T) { plannertest.CheckStates(t, keepScopes) }
 
 func hasCondition(at plantest.Snapshot, kind appsv1.ReplicaSetConditionType) bool {
 	conditions := at.Workload.(*appsv1.ReplicaSet).Status.Conditions
@@ -203,7 +203,6 @@ var (
 
 func TestMutantsOfKeep(t *testing.T) {
 	plannertest.CheckMutants(t, withBusyPods(), []plannertest.Mutant{
-		{Name: "deletes busy pods", Rule: "every subset is safe", Mistake: ignoresTheLabel},
 		{Name: "keeps only ready pods", Rule: "every subset is safe",
 			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
 				if pod.Status.Phase != corev1.PodRunning {

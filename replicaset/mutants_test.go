@@ -2,6 +2,7 @@ package replicaset_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -35,12 +36,6 @@ func TestReplicaSetMutants(t *testing.T) {
 					}
 				}
 			})},
-		{Name: "counts terminating pods as active", Rule: "formulas hold",
-			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.DeletionTimestamp = nil })},
-		{Name: "reports the status of the last plan", Rule: "formulas hold",
-			Mistake: plannertest.Spoil(func(w plan.Object, _ workloads.Observed, r *workloads.Result) {
-				r.Status = w.(*appsv1.ReplicaSet).Status
-			})},
 		{Name: "replaces a pod", Rule: "every subset is safe",
 			Mistake: plannertest.Spoil(func(_ plan.Object, observed workloads.Observed, r *workloads.Result) {
 				for _, pod := range observed.List("Pod") {
@@ -49,13 +44,6 @@ func TestReplicaSetMutants(t *testing.T) {
 						Spec:       pod.(*corev1.Pod).Spec,
 					}}, plan.Delete{Object: plan.RefTo(pod)})
 				}
-			})},
-		{Name: "never adopts", Rule: "never silent",
-			Mistake: plannertest.Actions(func(a plan.Action) plan.Action {
-				if u, updates := a.(plan.Update); updates && u.Live != nil {
-					return nil
-				}
-				return a
 			})},
 		{Name: "tries first again what was refused", Rule: "a refusal delays nothing else",
 			Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
@@ -88,8 +76,6 @@ func TestForgottenScaleDown(t *testing.T) {
 func TestStrictMutants(t *testing.T) {
 	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["ReplicaSet"], []plannertest.Mutant{
-		{Name: "ignores the deletion cost", Rule: order,
-			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.Annotations = nil })},
 		{Name: "ignores restarts", Rule: order,
 			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.Status.ContainerStatuses = nil })},
 	})

@@ -2,6 +2,7 @@ package replicaset_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
@@ -17,16 +18,25 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "ReplicaSet")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "ReplicaSet")
-}
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "ReplicaSet")
 }
 
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "ReplicaSet")
+func TestEdgeValuesOccur(t *testing.T) {
+	const unset, set = plannertest.Unset, plannertest.Set
+	plannertest.CheckEdges(t, plannertest.Subjects["ReplicaSet"], plannertest.Edges{
+		"metadata.deletionTimestamp":     {unset, set},
+		"spec.replicas":                  {unset, 0, 1},
+		"spec.minReadySeconds":           {unset, 10},
+		"spec.selector.matchExpressions": {unset, set},
+		"status.terminatingReplicas":     {unset, 0, 1},
+		"policy.burst":                   {unset, 1},
+		"policy.scaleDown":               {unset, "Spread", "EmptyNodes"},
+		"Pod.metadata.deletionTimestamp": {set},
+		"Pod.status.phase":               {"Pending", "Running", "Succeeded", "Failed", "Unknown"},
+	})
 }
 
 func TestRefusalsExpire(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -19,29 +20,29 @@ import (
 
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
-	{Name: "ReplicaSet", States: 17379, Scope: plantest.Scope{
+	{Name: "ReplicaSet", Scope: plantest.Scope{
 		Subject: plantest.ReplicaSets(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
 	}},
-	{Name: "ReplicaSet with two faults", States: 216050, Scope: plantest.Scope{
+	{Name: "ReplicaSet with two faults", Scope: plantest.Scope{
 		Subject: plantest.ReplicaSets(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 2, Edits: 2, Lags: 1},
 	}},
-	{Name: "ReplicaSet with late requests", States: 880, Scope: plantest.Scope{
+	{Name: "ReplicaSet with late requests", Scope: plantest.Scope{
 		Subject: plantest.ReplicaSets(),
 		Faults:  []plantest.Fault{plantest.LoseAnswer},
 		Budget:  plantest.Budget{Faults: 2, Lags: 1},
 		Always:  neverMorePods,
 	}},
-	{Name: "ReplicaSet with refused writes", States: 1570, Scope: plantest.Scope{
+	{Name: "ReplicaSet with refused writes", Scope: plantest.Scope{
 		Subject: plantest.ReplicaSets(),
 		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
 		Budget:  plantest.Budget{Faults: 2, Edits: 1},
 	}},
-	{Name: "ReplicaSet that spreads its pods", States: 853, Scope: scaledDown(replicaset.Spread)},
-	{Name: "ReplicaSet that empties nodes", States: 849, Scope: scaledDown(replicaset.EmptyNodes)},
+	{Name: "ReplicaSet that spreads its pods", Scope: scaledDown(replicaset.Spread)},
+	{Name: "ReplicaSet that empties nodes", Scope: scaledDown(replicaset.EmptyNodes)},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -23,7 +24,7 @@ import (
 // When a node dies, its pod is first not ready, and then evicted or failed.
 var outages = []plannertest.Outage{
 	{
-		Search: plannertest.Search{Name: "a held surplus pod is lost", States: 117, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "a held surplus pod is lost", Scope: plantest.Scope{
 			Subject: withPromises(1, scaledClaims, scaleTo(0), scaleTo(1)),
 			Policy:  statefulset.Policy{Hold: "!released"},
 			Faults:  []plantest.Fault{plantest.PodUnready, plantest.PodDeleted, plantest.PodFails},
@@ -36,7 +37,7 @@ var outages = []plannertest.Outage{
 		}),
 	},
 	{
-		Search: plannertest.Search{Name: "a held Recreate loses a pod", States: 374, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "a held Recreate loses a pod", Scope: plantest.Scope{
 			Subject: withPromises(2, recreate, setImage("web:2")),
 			Policy:  statefulset.Policy{Hold: podNamed("web-0")},
 			Faults:  []plantest.Fault{plantest.PodDeleted, plantest.PodFails},
@@ -52,7 +53,7 @@ var outages = []plannertest.Outage{
 		}),
 	},
 	{
-		Search: plannertest.Search{Name: "OnDelete and a follower that never runs", States: 241, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "OnDelete and a follower that never runs", Scope: plantest.Scope{
 			Subject: withPromises(2, onDelete, setImage("web:bad")),
 			Policy:  statefulset.Policy{UpdateLast: podNamed("web-0")},
 			Faults:  []plantest.Fault{plantest.PodDeleted},
@@ -62,7 +63,7 @@ var outages = []plannertest.Outage{
 		Mistake: plannertest.Seeing(takeForReady),
 	},
 	{
-		Search: plannertest.Search{Name: "a switchover with two pods at a time", States: 194, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "a switchover with two pods at a time", Scope: plantest.Scope{
 			Subject: withPromises(2, twoAtATime, setImage("web:2")),
 			Policy:  statefulset.Policy{Hold: podNamed("web-1")},
 			Faults:  []plantest.Fault{plantest.PodUnready},
@@ -71,7 +72,7 @@ var outages = []plannertest.Outage{
 		Mistake: plannertest.Seeing(takeForReady),
 	},
 	{
-		Search: plannertest.Search{Name: "good pods fail a probe beside a bad template", States: 1236, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "good pods fail a probe beside a bad template", Scope: plantest.Scope{
 			Subject: withPromises(2, nil, setImage("web:bad"), setImage("web:2")),
 			Policy:  statefulset.Policy{ReplaceBrokenPods: true},
 			Faults:  []plantest.Fault{plantest.PodUnready},
@@ -82,7 +83,7 @@ var outages = []plannertest.Outage{
 		Mistake: later(10 * time.Minute),
 	},
 	{
-		Search: plannertest.Search{Name: "the first revision never runs", States: 336, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "the first revision never runs", Scope: plantest.Scope{
 			Subject: withPromises(3, withImage("web:bad"), setImage("web:2"), scaleTo(0), scaleTo(3)),
 			Policy:  statefulset.Policy{ReplaceBrokenPods: true, UpdateLast: podNamed("web-0")},
 			Budget:  plantest.Budget{Edits: 3},
@@ -97,7 +98,7 @@ var outages = []plannertest.Outage{
 		}),
 	},
 	{
-		Search: plannertest.Search{Name: "two pods are broken", States: 201, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "two pods are broken", Scope: plantest.Scope{
 			Subject: withPromises(2, nil, setImage("web:2")),
 			Policy:  statefulset.Policy{ReplaceBrokenPods: true},
 			Budget:  plantest.Budget{Edits: 1, Faults: 2},
@@ -106,7 +107,7 @@ var outages = []plannertest.Outage{
 		Mistake: plannertest.Waking(func(time.Time) time.Time { return time.Time{} }),
 	},
 	{
-		Search: plannertest.Search{Name: "all policies, and the partition is raised", States: 909, Scope: plantest.Scope{
+		Search: plannertest.Search{Name: "all policies, and the partition is raised", Scope: plantest.Scope{
 			Subject: withPromises(3, nil, setImage("web:2"), setPartition(2), setPartition(0)),
 			Policy:  statefulset.Policy{UpdateLast: podNamed("web-2"), Hold: podNamed("web-1"), ReplaceBrokenPods: true},
 			Budget:  plantest.Budget{Edits: 3},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,7 +23,7 @@ import (
 // In these scopes three pods of the image web:0 are updated, while an operator changes their
 // labels.
 var selectorScopes = []plannertest.Search{
-	{Name: "a leader", States: 2736, Scope: plantest.Scope{
+	{Name: "a leader", Scope: plantest.Scope{
 		Subject: inUpdate(nil, label("web-1", "role", "leader"), label("web-2", "role", "leader"), label("web-2", "role", "follower")),
 		Policy:  steered,
 		Faults:  []plantest.Fault{plantest.Crash, plantest.PodUnready},
@@ -31,12 +32,12 @@ var selectorScopes = []plannertest.Search{
 			"the highest pod is the last old one": hasImages("web:1 web:1 web:0"),
 		},
 	}},
-	{Name: "a leader and two pods at a time", States: 749, Scope: plantest.Scope{
+	{Name: "a leader and two pods at a time", Scope: plantest.Scope{
 		Subject: inUpdate(twoAtATime, label("web-0", "role", "leader"), label("web-2", "role", "leader")),
 		Policy:  steered,
 		Budget:  plantest.Budget{Edits: 2},
 	}},
-	{Name: "a held pod", States: 817, Scope: plantest.Scope{
+	{Name: "a held pod", Scope: plantest.Scope{
 		Subject: inUpdate(nil, label("web-2", "backup", "running"), label("web-2", "backup", ""), label("web-0", "role", "leader"), scaleTo(2)),
 		Policy:  steered,
 		Budget:  plantest.Budget{Edits: 3},
@@ -44,7 +45,7 @@ var selectorScopes = []plannertest.Search{
 			"the update has skipped the held pod": hasImages("web:1 web:1 web:0"),
 		},
 	}},
-	{Name: "a held pod and two pods at a time", States: 1834, Scope: plantest.Scope{
+	{Name: "a held pod and two pods at a time", Scope: plantest.Scope{
 		Subject: inUpdate(twoAtATime, label("web-2", "backup", "running"), label("web-2", "backup", ""), scaleTo(2)),
 		Policy:  steered,
 		Budget:  plantest.Budget{Edits: 2},

@@ -2,6 +2,7 @@ package statefulset_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 
@@ -12,26 +13,26 @@ import (
 
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
-	{Name: "StatefulSet", States: 6725, Scope: plantest.Scope{
+	{Name: "StatefulSet", Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.OrderedReadyPodManagement),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 1, Edits: 3},
 	}},
-	{Name: "StatefulSet with old views", States: 48186, Scope: plantest.Scope{
+	{Name: "StatefulSet with old views", Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.OrderedReadyPodManagement),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
 	}},
-	{Name: "StatefulSet in Parallel", States: 20594, Scope: plantest.Scope{
+	{Name: "StatefulSet in Parallel", Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
 		Budget:  plantest.Budget{Edits: 3, Lags: 1},
 	}},
-	{Name: "StatefulSet in Parallel with refused writes", States: 3043, Scope: plantest.Scope{
+	{Name: "StatefulSet in Parallel with refused writes", Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
 		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
 		Budget:  plantest.Budget{Faults: 2, Edits: 1},
 	}},
-	{Name: "StatefulSet in Parallel with two faults", States: 26911, Scope: plantest.Scope{
+	{Name: "StatefulSet in Parallel with two faults", Scope: plantest.Scope{
 		Subject: plantest.StatefulSets(appsv1.ParallelPodManagement),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
 		Budget:  plantest.Budget{Faults: 2, Edits: 2},

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -20,7 +20,7 @@ type Planner = func(plan.Object, workloads.Observed) (workloads.Result, error)
 // Mistake is a planner with one thing wrong. It uses the healthy one.
 type Mistake = func(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error)
 
-// Mutant is a mistake, and the rule that must find it.
+// Mutant is a mistake, and the rule that must find it. The mutant of a guarantee needs no Rule.
 type Mutant struct {
 	Name    string
 	Rule    string
@@ -32,15 +32,9 @@ func CheckMutants(t *testing.T, subject plantest.Subject, mutants []Mutant) {
 	for _, m := range mutants {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
-			for _, rule := range plantest.Rules(Mutated(subject, m.Mistake)) {
-				if rule.Name == m.Rule {
-					if !Finds(rule, 20_000) {
-						t.Errorf("the rule %q finds nothing", m.Rule)
-					}
-					return
-				}
+			if !Finds(ruleNamed(Mutated(subject, m.Mistake), m.Rule), 20_000) {
+				t.Errorf("the rule %q finds nothing", m.Rule)
 			}
-			t.Fatalf("there is no rule %q", m.Rule)
 		})
 	}
 }
@@ -61,21 +55,13 @@ func Mutated(subject plantest.Subject, mistake Mistake) plantest.Subject {
 
 // Finds reports whether a rule fails on one of the first snapshots. It does not look for the
 // smallest one, which takes long.
-func Finds(rule plantest.Rule, snapshots int) (found bool) {
-	search := rapid.Custom(func(t *rapid.T) bool {
-		defer func() {
-			if t.Failed() { // any other panic, such as that of a skipped snapshot, is left to rapid
-				found = true
-				_ = recover() // Fatal ends the check with a panic
-			}
-		}()
-		rule.Check(t)
-		return true
-	})
-	for seed := 0; seed < snapshots && !found; seed++ {
-		search.Example(seed)
+func Finds(rule plantest.Rule, snapshots int) bool {
+	for seed := range snapshots {
+		if failureOf(rule.Check).Example(seed) != "" {
+			return true
+		}
 	}
-	return found
+	return false
 }
 
 // Spoil makes a mutant that changes the plan.
@@ -150,6 +136,15 @@ func Seeing(change func(pod *corev1.Pod, workload plan.Object)) Mistake {
 			change(pod, workload)
 		}
 	})
+}
+
+// Misreading makes a mutant that plans for another spec than the workload has.
+func Misreading[W plan.Object](change func(W)) Mistake {
+	return func(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		misread := generic.DeepCopy(workload).(W)
+		change(misread)
+		return healthy(misread, observed)
+	}
 }
 
 // Waking makes a mutant that asks to be woken at another time.

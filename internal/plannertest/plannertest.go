@@ -1,22 +1,25 @@
 // Package plannertest has what the property tests of the built-in planners share. The tests are in
 // the folder of each planner:
 //
-//	properties_test.go    the rules on generated snapshots, and random histories
+//	guarantees_test.go    the named guarantees, each with a mutant
+//	properties_test.go    the rules of all planners, and the edge values that snapshots must have
 //	states_test.go        the scopes of the model checker
 //	mutants_test.go       planners with one mistake, and the rule that must find each
 //
 // The properties themselves are the strict Subjects of package plantest. A new planner adds its
-// Subject to [Subjects], and copies these three files from package replicaset.
+// Subject to [Subjects], and copies these four files from package replicaset.
 //
-//	go test ./rollout -run Rules -rapid.checks 10000 -rapid.seed 0    # more and other snapshots
+//	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
 //	go test ./rollout -run 'States$' -states 300000                   # all states
 package plannertest
 
 import (
 	"flag"
+	"fmt"
+	"math/rand/v2"
 	"os"
-	"slices"
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -35,6 +38,10 @@ func Main(m *testing.M) {
 		}
 	}
 	flag.Parse()
+	if seed := flag.Lookup("rapid.seed").Value; seed.String() == "0" {
+		_ = seed.Set(fmt.Sprint(rand.Uint32())) // a World repeats its run after a failure
+		fmt.Printf("-rapid.seed=%s\n", seed)
+	}
 	os.Exit(m.Run())
 }
 
@@ -86,31 +93,10 @@ func CheckRulesWithinHistories(t *testing.T, subject plantest.Subject) {
 	})
 }
 
-// CheckManyPlans checks the order and the bounds on many more snapshots than the other rules get.
-// A mistake in one branch of a planner shows in few snapshots.
+// CheckManyPlans checks the order and the bounds of a Subject that is in no [World].
 func CheckManyPlans(t *testing.T, subject plantest.Subject) {
-	if testing.Short() {
-		t.Skip("it takes some seconds")
-	}
-	var at plantest.Snapshot // drawing costs more than checking, so the rules share a snapshot
-	draw := subject.Draw
-	subject.Draw = func(*rapid.T) plantest.Snapshot { return at }
-	rules := slices.DeleteFunc(plantest.Rules(subject), func(rule plantest.Rule) bool {
-		return !slices.Contains(ofPlans, rule.Name)
-	})
-	rapid.Check(t, func(t *rapid.T) {
-		for range snapshotsPerCheck {
-			at = draw(t)
-			for _, rule := range rules {
-				rule.Check(t)
-			}
-		}
-	})
+	rapid.Check(withoutLog{t}, manyPlans(subject))
 }
-
-const snapshotsPerCheck = 30
-
-var ofPlans = []string{"formulas hold", "the order is kept", "every subset is safe"}
 
 // CheckTerminatingNamespace checks that a planner stops creating once the API server has said that
 // the namespace is being deleted.

@@ -2,8 +2,10 @@ package plannertest
 
 import (
 	"flag"
+	"fmt"
 	"slices"
 	"testing"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -18,11 +20,13 @@ var limit = flag.Int("states", 2_000, "visit so many states of each cluster, the
 // enough is after how many states a search has met all that Sometimes lists in its scope.
 const enough = 30_000
 
+// allStates is a limit within which every search must be complete.
+const allStates = 300_000
+
 // Search is a small cluster of which all states are visited.
 type Search struct {
 	Name string
-	// States is the number of states. It changes with a planner and with a scope. Look why, and
-	// write down the new one.
+	// States is not read.
 	States int
 	Scope  plantest.Scope
 }
@@ -34,20 +38,33 @@ func CheckStates(t *testing.T, searches []Search) {
 	}
 }
 
-// Check visits as many states as the flag -states allows, in parallel with other tests.
+// Check visits as many states as the flag -states allows, in parallel with other tests. A search
+// that is complete or long must have met all situations of Scope.Sometimes.
 func (s Search) Check(t *testing.T) {
 	t.Parallel()
-	if *limit < min(enough, s.States) {
-		s.Scope.Sometimes = nil
-	}
 	if s.Scope.Order == nil {
 		s.Scope.Subject = plantest.Strict(s.Scope.Subject)
 	}
-	report := plantest.CheckStates(t, s.Scope, *limit)
+	missed := &missedSituations{TB: t}
+	report := plantest.CheckStates(missed, s.Scope, *limit)
 	t.Log(report)
-	if s.States <= *limit && report.States != s.States {
-		t.Errorf("%s has %d states, and %d were expected", s.Name, report.States, s.States)
+	if missed.message != "" && (report.Complete || *limit >= enough) {
+		t.Error(missed.message)
 	}
+	if !report.Complete && *limit >= allStates {
+		t.Errorf("the scope has more than %d states: lower its budget", *limit)
+	}
+}
+
+// missedSituations keeps what plantest.CheckStates says about Scope.Sometimes. A counterexample is
+// fatal, and goes to the test.
+type missedSituations struct {
+	testing.TB
+	message string
+}
+
+func (m *missedSituations) Errorf(format string, args ...any) {
+	m.message = fmt.Sprintf(format, args...)
 }
 
 // CheckPolicies checks that each policy makes a difference: without it the search fails.

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -61,7 +61,6 @@ func CheckStates(t testing.TB, scope Scope, limit int) Report {
 // without faults or edits. It returns the shortest history that leads to a problem, or nil if there
 // is no problem.
 func Explore(s Scope, limit int) (Report, *Counterexample) {
-	defer debug.SetGCPercent(debug.SetGCPercent(400)) // a search keeps nearly all that it makes
 	scope, first := s.begin()
 	e := &explorer{scope: scope, first: first, keys: newKeys(s.Calendar), visits: map[uint64][]visit{}}
 	e.visit(first, 0, 0)
@@ -157,7 +156,7 @@ func (e *explorer) expand(number int32) error {
 	}
 	e.report.Resting++
 	if err := e.Goal(snapshot); err != nil {
-		return fmt.Errorf("nothing goes on by itself, and the goal is not reached: %w", err)
+		return missedGoal(err)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"time"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -68,4 +69,13 @@ func compact(v any) string {
 		return fmt.Sprintf("%#v", v)
 	}
 	return string(data)
+}
+
+// guarantee names the guarantee that an error breaks. It returns nil if err is nil. The test
+// TestGuaranteeNAME of the planner states the guarantee and its exceptions.
+func guarantee(name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("guarantee %s: %w", name, err)
 }

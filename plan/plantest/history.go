@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 
@@ -136,7 +137,11 @@ func stepOf(events []event, i int) step {
 	return s
 }
 
-var errRestless = errors.New("it does not come to rest")
+var errRestless = guarantee("Converges", errors.New("it does not come to rest"))
+
+func missedGoal(err error) error {
+	return guarantee("Converges", fmt.Errorf("nothing goes on by itself, and the goal is not reached: %w", err))
+}
 
 // settle ends the faults and edits, and lets the cluster come to rest at its goal.
 func (h *history) settle(choose chooser, limit int) {
@@ -152,7 +157,7 @@ func (h *history) settle(choose chooser, limit int) {
 	}
 	if err := h.Goal(snapshot); err != nil {
 		if result, _ := h.Plan(snapshot); !h.isDrawn || len(result.Actions) == 0 {
-			h.problem = fmt.Errorf("nothing goes on by itself, and the goal is not reached: %w", err)
+			h.problem = missedGoal(err)
 		}
 	}
 }

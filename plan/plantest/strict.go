@@ -2,11 +2,13 @@ package plantest
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
 	"slices"
 	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -111,7 +113,7 @@ func both(first, second planCheck) planCheck {
 		return second
 	}
 	return func(at Snapshot, result workloads.Result) error {
-		return cmp.Or(first(at, result), second(at, result))
+		return errors.Join(first(at, result), second(at, result))
 	}
 }
 

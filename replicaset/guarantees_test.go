@@ -1,0 +1,113 @@
+package replicaset_test
+
+import (
+	"testing"
+	_ "time/tzdata"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+var world = plannertest.NewWorld(plannertest.Troubled(plannertest.Subjects["ReplicaSet"]), troubledPool())
+
+// A ReplicaSet creates no pod beyond spec.replicas, not counting terminating and finished pods.
+//
+// Exception: If the API server refuses the adoption of an orphan, a new pod takes its place.
+//
+// See replicaSetMaxPods in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeMaxPods(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "counts only running pods",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+			if pod.Status.Phase == corev1.PodPending {
+				pod.Status.Phase = corev1.PodFailed
+			}
+		}),
+	})
+}
+
+// A ReplicaSet deletes no pod if fewer than spec.replicas pods would remain.
+//
+// See replicaSetMinPods in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeMinPods(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "counts terminating pods as active",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.DeletionTimestamp = nil }),
+	})
+}
+
+// One plan creates all missing pods or deletes all surplus pods, up to the burst.
+//
+// Exception: A ReplicaSet that is being deleted creates and deletes no pods.
+//
+// Exception: Surplus pods that the policy keep selects are not deleted.
+//
+// See replicaSetPace in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteePace(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "does one thing at a time",
+		Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
+			r.Actions = r.Actions[:min(1, len(r.Actions))]
+		}),
+	})
+}
+
+// A scale-down deletes pods in the order of Kubernetes: first unscheduled, pending and unready
+// pods, and then by deletion cost, pods per node and age.
+//
+// Exception: The policy scaleDown replaces the criteria after the deletion cost.
+//
+// Exception: Pods that the policy keep selects are skipped.
+//
+// See replicaSetOrder in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeScaleDownOrder(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "ignores the deletion cost",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.Annotations = nil }),
+	})
+}
+
+// A pod that the policy keep selects is never deleted, even if the cache does not show its label
+// yet.
+//
+// See keptPodsStay in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeKeep(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "deletes busy pods",
+		Mistake: ignoresTheLabel,
+	})
+}
+
+// The status has the exact numbers of existing, ready, available and terminating pods.
+//
+// See compareReplicaSetStatus in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeStatus(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "reports the status of the last plan",
+		Mistake: plannertest.Spoil(func(w plan.Object, _ workloads.Observed, r *workloads.Result) {
+			r.Status = w.(*appsv1.ReplicaSet).Status
+		}),
+	})
+}
+
+// After the last fault or edit, a ReplicaSet comes to rest with spec.replicas available pods, or
+// its plan says what it waits for.
+//
+// Exception: If the policy keep selects more pods than spec.replicas, all of these pods stay.
+//
+// See replicaSetGoal in ../plan/plantest/replicaset_guarantees.go.
+func TestGuaranteeConverges(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "never adopts",
+		Mistake: plannertest.Actions(func(a plan.Action) plan.Action {
+			if u, updates := a.(plan.Update); updates && u.Live != nil {
+				return nil
+			}
+			return a
+		}),
+	})
+}
