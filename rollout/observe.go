@@ -23,6 +23,7 @@ type replicaSets struct {
 	old      []*appsv1.ReplicaSet // have other templates
 	orphans  []*appsv1.ReplicaSet // to be adopted
 	released []*appsv1.ReplicaSet // to be released
+	pods     []*corev1.Pod        // Observed.Pods
 
 	// awaitAdoption is true if this plan adopts an orphan whose adoption the API server has not
 	// refused before. This plan then scales nothing, because the sizes depend on all ReplicaSets.
@@ -36,7 +37,7 @@ type replicaSets struct {
 }
 
 func observe(d deployment, observed Observed) replicaSets {
-	var sets replicaSets
+	sets := replicaSets{pods: observed.Pods}
 	for _, rs := range observed.ReplicaSets {
 		switch d.owner.Classify(rs) {
 		case owners.Ours:
@@ -128,4 +129,15 @@ func sum(list []*appsv1.ReplicaSet, number func(*appsv1.ReplicaSet) int) (total 
 		total += number(rs)
 	}
 	return total
+}
+
+// activePods returns the pods of a ReplicaSet that are neither finished nor terminating. The
+// ReplicaSet may be nil.
+func activePods(rs *appsv1.ReplicaSet, all []*corev1.Pod) (active []*corev1.Pod) {
+	for _, pod := range all {
+		if rs != nil && pods.IsActive(pod) && owners.IsControlledBy(pod, rs) {
+			active = append(active, pod)
+		}
+	}
+	return active
 }

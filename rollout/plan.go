@@ -22,8 +22,9 @@ type Observed struct {
 	ReplicaSets []*appsv1.ReplicaSet
 	// Pods are the pods of the ReplicaSets. They are optional. With the strategy Recreate they show
 	// old pods that still terminate, if the API server is too old to count them in
-	// status.terminatingReplicas. Some policies need them. Otherwise they only explain why a new
-	// pod is not ready.
+	// status.terminatingReplicas. Some policies need them. So does the progress deadline, if the
+	// stored conditions lack lastUpdateTime: it then applies only while a new pod is not ready.
+	// Otherwise the pods only explain why a new pod is not ready.
 	Pods []*corev1.Pod
 	// Leaving are pods that will soon be evicted, for example because their nodes are being
 	// drained. They may belong to other workloads. Only [Policy].SurgeOnDrain needs them.

@@ -7,12 +7,9 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
-	"github.com/kubeplan/kubeplan/internal/planner/owners"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -266,13 +263,4 @@ func stableIsOnlyScaledToZero(sets replicaSets, rec record, desired int, policy 
 	stable := sets.named(rec.Stable)
 	keepsPods := rec.Aborted && policy.AbortOnDeadline || partition(desired, rec, policy) > 0
 	return stable != nil && keepsPods && stable.Annotations[revisions.DesiredReplicasAnnotation] == "0"
-}
-
-func activePods(rs *appsv1.ReplicaSet, all []*corev1.Pod) (active []*corev1.Pod) {
-	for _, pod := range all {
-		if pods.IsActive(pod) && owners.IsControlledBy(pod, rs) {
-			active = append(active, pod)
-		}
-	}
-	return active
 }

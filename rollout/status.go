@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -100,7 +101,7 @@ func calculateStatus(d deployment, sets replicaSets, refused plan.Undone, replic
 // was made: the deadline counts from there.
 func reportProgress(status *appsv1.DeploymentStatus, d deployment, sets replicaSets, refused plan.Undone, replicasChanged bool) {
 	current := findCondition(*status, appsv1.DeploymentProgressing)
-	deadline := deadlineAt(d, *status)
+	deadline := deadlineAt(d, sets, *status)
 	subject := fmt.Sprintf("Deployment %q", d.Name)
 	if sets.new != nil {
 		subject = fmt.Sprintf("ReplicaSet %q", sets.new.Name)
@@ -179,12 +180,26 @@ func hasProgressed(d deployment, after appsv1.DeploymentStatus) bool {
 
 // deadlineAt is when a rollout that makes no progress counts as failed. It is zero if no deadline
 // applies.
-func deadlineAt(d deployment, status appsv1.DeploymentStatus) time.Time {
+func deadlineAt(d deployment, sets replicaSets, status appsv1.DeploymentStatus) time.Time {
 	current := findCondition(status, appsv1.DeploymentProgressing)
-	if d.DeletionTimestamp != nil || d.Spec.Paused || !slices.Contains([]string{reasonCreated, reasonFound, reasonUpdated, reasonResumed}, current.Reason) {
+	isRunning := slices.Contains([]string{reasonCreated, reasonFound, reasonUpdated, reasonResumed}, current.Reason)
+	switch {
+	case d.DeletionTimestamp != nil || d.Spec.Paused || !isRunning:
+		return time.Time{}
+	case !current.LastUpdateTime.IsZero():
+		return current.LastUpdateTime.Add(d.progressDeadline)
+	}
+	// A custom resource with []metav1.Condition does not store lastUpdateTime. lastTransitionTime
+	// may be from an earlier rollout, so only the new pods can show that this rollout is stalled.
+	progress, isStalled := []time.Time{current.LastTransitionTime.Time}, false
+	for _, pod := range activePods(sets.new, sets.pods) {
+		progress = append(progress, pod.CreationTimestamp.Time, pods.AvailableAt(pod, d.Spec.MinReadySeconds))
+		isStalled = isStalled || !pods.IsReady(pod)
+	}
+	if !isStalled {
 		return time.Time{}
 	}
-	return current.LastUpdateTime.Add(d.progressDeadline)
+	return slices.MaxFunc(progress, time.Time.Compare).Add(d.progressDeadline)
 }
 
 // findCondition returns the condition of a type. It is empty if there is none.

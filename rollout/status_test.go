@@ -266,3 +266,36 @@ func TestScalingEvents(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+// A custom resource with []metav1.Condition does not store lastUpdateTime.
+func TestDeadlineWithoutLastUpdateTime(t *testing.T) {
+	all := sets(set("v1 2/2/2"), set("v2 2/1/1"))
+	pending := func(age time.Duration) *corev1.Pod { return unscheduled(all[1], age) }
+	ready := func(age time.Duration) *corev1.Pod {
+		pod := pending(time.Hour)
+		pod.Status.Conditions = []corev1.PodCondition{{
+			Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(now.Add(-age)),
+		}}
+		return pod
+	}
+	for name, test := range map[string]struct {
+		pods     []*corev1.Pod
+		wake     time.Time
+		timesOut bool
+	}{
+		"no pod is observed":           {},
+		"all new pods are ready":       {pods: []*corev1.Pod{ready(time.Hour)}},
+		"a pod was just created":       {pods: []*corev1.Pod{pending(minute)}, wake: now.Add(9 * minute)},
+		"another pod has become ready": {pods: []*corev1.Pod{pending(time.Hour), ready(minute)}, wake: now.Add(9 * minute)},
+		"a pod does not start":         {pods: []*corev1.Pod{pending(10 * minute), ready(time.Hour)}, timesOut: true},
+	} {
+		d := web(3, progressing("ReplicaSetUpdated", 24*time.Hour), about("web-v2"))
+		d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.ReadyReplicas, d.Status.AvailableReplicas = 4, 2, 3, 3
+		d.Status.Conditions[0].LastUpdateTime = metav1.Time{}
+		result := mustPlan(t, d, rollout.Observed{ReplicaSets: all, Pods: test.pods})
+		got := condition(result.Status, appsv1.DeploymentProgressing)
+		if strings.Contains(got, "ProgressDeadlineExceeded") != test.timesOut || !result.Wake.Equal(test.wake) {
+			t.Errorf("%s: %s, and the wake-up is at %s", name, got, result.Wake)
+		}
+	}
+}

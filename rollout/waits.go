@@ -19,7 +19,7 @@ func waits(
 	refused plan.Undone, stopped *policyCondition, observed Observed,
 ) plan.Result {
 	var result plan.Result
-	if deadline := deadlineAt(d, status); deadline.After(d.now) {
+	if deadline := deadlineAt(d, sets, status); deadline.After(d.now) {
 		result.Wake = deadline
 	}
 	available, updated := 0, d.updatedReplicas
