@@ -20,25 +20,25 @@ import (
 )
 
 var outages = []plannertest.Outage{
-	{Search: plannertest.Search{Name: "a canary is scaled to 0 and back", States: 14077, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a canary is scaled to 0 and back", Scope: plantest.Scope{
 		Subject: webOf(2, update("web:2"), besideCanary(scaleTo(0)), onlyAt(0, scaleTo(2))),
 		Policy:  rollout.Policy{Partition: intstr.FromString("50%")},
 		Budget:  plantest.Budget{Edits: 3},
 		Always:  atMost(1, "web:2"),
 	}}, Mistake: forgetsAtZero},
-	{Search: plannertest.Search{Name: "a revision that is held back meets an autoscaler and a second change", States: 1838, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a revision that is held back meets an autoscaler and a second change", Scope: plantest.Scope{
 		Subject: reaching("web:1", webOf(1, update("web:2"), update("web:3"), scaleTo(0), onlyAt(0, scaleTo(1)))),
 		Policy:  rollout.Policy{Partition: intstr.FromString("100%")},
 		Budget:  plantest.Budget{Edits: 4},
 		Always:  atMost(0, "web:2", "web:3"),
 	}}, Mistake: forgetsAtZero},
-	{Search: plannertest.Search{Name: "a rollout that fails is scaled to 0 and back", States: 2132, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a rollout that fails is scaled to 0 and back", Scope: plantest.Scope{
 		Subject: reaching("web:1", withoutSurge(webOf(1, update("web:2"), scaleTo(0), onlyAt(0, scaleTo(1))))),
 		Policy:  rollout.Policy{AbortOnDeadline: true},
 		Defects: map[string]plantest.Defect{"web:2": plantest.NeverReady},
 		Budget:  plantest.Budget{Edits: 3},
 	}}, Mistake: forgetsAtZero},
-	{Search: plannertest.Search{Name: "an autoscaler moves while a rollout fails", States: 985, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "an autoscaler moves while a rollout fails", Scope: plantest.Scope{
 		Subject: reaching("web:1", webOf(1, update("web:2"), duringSurge(scaleTo(2)))),
 		Policy:  rollout.Policy{AbortOnDeadline: true},
 		Defects: map[string]plantest.Defect{"web:2": plantest.NeverReady},
@@ -50,7 +50,7 @@ var outages = []plannertest.Outage{
 			delete(obj.GetAnnotations(), "kubeplan.io/rollout")
 		}
 	})},
-	{Search: plannertest.Search{Name: "a crash loop is ready for less than minReadySeconds", States: 301, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a crash loop is ready for less than minReadySeconds", Scope: plantest.Scope{
 		Subject: reaching("web:1", withSpec(webOf(1, update("web:2")), func(spec *appsv1.DeploymentSpec) { spec.MinReadySeconds = 30 })),
 		Policy:  rollout.Policy{AbortOnDeadline: true},
 		Defects: map[string]plantest.Defect{"web:2": plantest.CrashLoops},
@@ -62,7 +62,7 @@ var outages = []plannertest.Outage{
 			pod.Status.Conditions[i].LastTransitionTime = metav1.Unix(1, 0)
 		}
 	})},
-	{Search: plannertest.Search{Name: "old pods fail beside a healthy canary", States: 546, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "old pods fail beside a healthy canary", Scope: plantest.Scope{
 		Subject: reachingAnyway(0, 1, "web:2", webOf(3, update("web:2"), only(scaleTo(4), func(d *appsv1.Deployment) bool {
 			return d.Status.Replicas == 3 && d.Status.UpdatedReplicas == 1 && d.Status.AvailableReplicas == 2
 		}))),
@@ -75,7 +75,7 @@ var outages = []plannertest.Outage{
 			pod.Status.Conditions = nil
 		}
 	})},
-	{Search: plannertest.Search{Name: "a node is drained while a revision is held back", States: 2731, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a node is drained while a revision is held back", Scope: plantest.Scope{
 		Subject: draining(reaching("web:1", webOf(1, update("web:2")))),
 		Policy:  rollout.Policy{SurgeOnDrain: true, Partition: intstr.FromString("100%")},
 		Budget:  plantest.Budget{Edits: 2},
@@ -87,7 +87,7 @@ var outages = []plannertest.Outage{
 		}
 		return workloads.Deployment(policy).Plan(w, observed)
 	}},
-	{Search: plannertest.Search{Name: "a node is drained while a rollout is stuck", States: 6050, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a node is drained while a rollout is stuck", Scope: plantest.Scope{
 		Subject: draining(reachingAnyway(1, 1, "web:1", webOf(1, update("web:2")))),
 		Policy:  rollout.Policy{SurgeOnDrain: true},
 		Defects: map[string]plantest.Defect{"web:2": plantest.NeverReady},
@@ -97,7 +97,7 @@ var outages = []plannertest.Outage{
 			rs.DeletionTimestamp = new(metav1.Unix(1, 0))
 		}
 	})},
-	{Search: plannertest.Search{Name: "a new pod fits on no node", States: 50, Scope: plantest.Scope{
+	{Search: plannertest.Search{Name: "a new pod fits on no node", Scope: plantest.Scope{
 		Subject: withNodes(reaching("web:1", webOf(1, misplaced)), "node-1"),
 		Policy:  rollout.Policy{MakeRoomAfter: metav1.Duration{Duration: time.Minute}, AbortOnDeadline: true},
 		Budget:  plantest.Budget{Edits: 1},

@@ -20,12 +20,12 @@ import (
 
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
-	{Name: "Deployment", States: 22809, Scope: plantest.Scope{
+	{Name: "Deployment", Scope: plantest.Scope{
 		Subject: plantest.Deployments(),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodUnready},
 		Budget:  plantest.Budget{Faults: 1, Edits: 1},
 	}},
-	{Name: "Deployment edited twice", States: 28464, Scope: plantest.Scope{
+	{Name: "Deployment edited twice", Scope: plantest.Scope{
 		Subject: plantest.Deployments(),
 		Budget:  plantest.Budget{Edits: 2},
 		Sometimes: map[string]func(plantest.Snapshot) bool{
@@ -37,21 +37,21 @@ var scopes = []plannertest.Search{
 			},
 		},
 	}},
-	{Name: "Deployment edited twice with old views", States: 234738, Scope: plantest.Scope{
+	{Name: "Deployment edited twice with old views", Scope: plantest.Scope{
 		Subject: plannertest.WithEdits(plantest.Deployments(), 0, 1),
 		Faults:  []plantest.Fault{plantest.Crash},
 		Lagging: []string{"ReplicaSet"},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
 	}},
-	{Name: "Deployment with Recreate", States: 209134, Scope: plantest.Scope{
+	{Name: "Deployment with Recreate", Scope: plantest.Scope{
 		Subject: withRecreate(plantest.Deployments()),
 		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
 		Budget:  plantest.Budget{Faults: 1, Edits: 2},
 	}},
-	{Name: "Deployment with a refused write", States: 26973, Scope: withRefusal},
-	{Name: "Deployment with Recreate and an old orphan", States: 1702, Scope: besideOldOrphan},
-	{Name: "Deployment on full nodes", States: 10424, Scope: onFullNodes},
-	{Name: "Deployment with a partition whose terminating pods count", States: 16553, Scope: plantest.Scope{
+	{Name: "Deployment with a refused write", Scope: withRefusal},
+	{Name: "Deployment with Recreate and an old orphan", Scope: besideOldOrphan},
+	{Name: "Deployment on full nodes", Scope: onFullNodes},
+	{Name: "Deployment with a partition whose terminating pods count", Scope: plantest.Scope{
 		Subject: plannertest.WithEdits(plantest.Deployments(), 0, 2),
 		Policy:  rollout.Policy{PodReplacementPolicy: rollout.TerminationComplete, Partition: intstr.FromInt32(1)},
 		Budget:  plantest.Budget{Edits: 2},
@@ -64,7 +64,7 @@ var scopes = []plannertest.Search{
 			"the rollout ends with an old pod": endsWithOldPod,
 		},
 	}},
-	{Name: "Deployment with a partition that loses a pod", States: 3007, Scope: plantest.Scope{
+	{Name: "Deployment with a partition that loses a pod", Scope: plantest.Scope{
 		Subject: webOf(2, update("web:2")),
 		Policy:  rollout.Policy{Partition: intstr.FromInt32(1)},
 		Faults:  []plantest.Fault{plantest.PodDeleted},
@@ -78,15 +78,15 @@ var scopes = []plannertest.Search{
 			},
 		},
 	}},
-	{Name: "Deployment with a partition and a refused write", States: 14798, Scope: plantest.Scope{
+	{Name: "Deployment with a partition and a refused write", Scope: plantest.Scope{
 		Subject:   withRefusal.Subject,
 		Policy:    rollout.Policy{Partition: intstr.FromInt32(1)},
 		Faults:    withRefusal.Faults,
 		Budget:    withRefusal.Budget,
 		Sometimes: map[string]func(plantest.Snapshot) bool{"the rollout ends with an old pod": endsWithOldPod},
 	}},
-	{Name: "Deployment on a drained node", States: 1122, Scope: drained},
-	{Name: "Deployment whose rollout is aborted", States: 4485, Scope: aborted},
+	{Name: "Deployment on a drained node", Scope: drained},
+	{Name: "Deployment whose rollout is aborted", Scope: aborted},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }

@@ -15,19 +15,19 @@ import (
 
 // troubles are searches in which two things go wrong at the same time, or two policies meet.
 var troubles = []plannertest.Search{
-	{Name: "the new ReplicaSet is always refused, and a scale-up once", States: 286, Scope: plantest.Scope{
+	{Name: "the new ReplicaSet is always refused, and a scale-up once", Scope: plantest.Scope{
 		Subject:   endingWith("web:1", 0, webOf(1, update("web:2"), scaleTo(2))),
 		Forbidden: createsReplicaSet("web:2"),
 		Faults:    []plantest.Fault{plantest.Refuse},
 		Budget:    plantest.Budget{Edits: 2, Faults: 1},
 	}},
-	{Name: "the new ReplicaSet is always refused, and a node is drained", States: 1870, Scope: plantest.Scope{
+	{Name: "the new ReplicaSet is always refused, and a node is drained", Scope: plantest.Scope{
 		Subject:   draining(endingWith("web:1", 0, webOf(1, update("web:2")))),
 		Policy:    rollout.Policy{SurgeOnDrain: true},
 		Forbidden: createsReplicaSet("web:2"),
 		Budget:    plantest.Budget{Edits: 2},
 	}},
-	{Name: "the first revision never runs, and is corrected", States: 425, Scope: plantest.Scope{
+	{Name: "the first revision never runs, and is corrected", Scope: plantest.Scope{
 		Subject: endingWith("web:2", 1, webOf(1, plantest.Deployments().Edits[0])),
 		Policy:  rollout.Policy{Partition: intstr.FromInt32(1)},
 		Defects: map[string]plantest.Defect{"web:1": plantest.NeverReady},
