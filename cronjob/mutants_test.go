@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/cronjob"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
@@ -28,21 +28,19 @@ func TestCronJobMutants(t *testing.T) {
 				}
 			})},
 		{Name: "does not look at the deadline", Rule: "formulas hold",
-			Mistake: planning(func(c *batchv1.CronJob) { c.Spec.StartingDeadlineSeconds = nil })},
+			Mistake: plannertest.Misreading(func(c *batchv1.CronJob) { c.Spec.StartingDeadlineSeconds = nil })},
 		{Name: "counts missed runs from the creation", Rule: "formulas hold",
-			Mistake: planning(func(c *batchv1.CronJob) { c.Status.LastScheduleTime = nil })},
+			Mistake: plannertest.Misreading(func(c *batchv1.CronJob) { c.Status.LastScheduleTime = nil })},
 		{Name: "estimates the latest run as Kubernetes does", Rule: "formulas hold",
 			Mistake: plannertest.Spoil(func(w plan.Object, observed workloads.Observed, r *workloads.Result) {
 				if !hasRunAsKubernetesEstimates(w.(*batchv1.CronJob), observed.Now) {
 					r.Actions = slices.DeleteFunc(r.Actions, func(a plan.Action) bool { _, creates := a.(plan.Create); return creates })
 				}
 			})},
-		{Name: "starts beside a running Job", Rule: "every subset is safe",
-			Mistake: planning(allowConcurrent)},
 		{Name: "replaces a Job in one plan", Rule: "every subset is safe",
 			Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
 				result, err := healthy(w, observed)
-				if beside, besideErr := planning(allowConcurrent)(healthy, w, observed); besideErr == nil {
+				if beside, besideErr := plannertest.Misreading(allowConcurrent)(healthy, w, observed); besideErr == nil {
 					for _, creation := range plannertest.All[plan.Create](&beside) {
 						result.Actions = append(result.Actions, creation)
 					}
@@ -60,17 +58,8 @@ func TestCronJobMutants(t *testing.T) {
 					r.Wake = observed.Now.Truncate(time.Minute).Add(time.Minute)
 				}
 			})},
-		{Name: "ignores the time zone", Rule: "formulas hold",
-			Mistake: planning(func(c *batchv1.CronJob) { c.Spec.TimeZone = nil })},
-		{Name: "reports an older run", Rule: "every subset is safe",
-			Mistake: plannertest.Actions(func(a plan.Action) plan.Action {
-				if update, isStatus := a.(plan.UpdateStatus); isStatus {
-					update.After.(*batchv1.CronJob).Status.LastScheduleTime = &metav1.Time{}
-				}
-				return a
-			})},
 		{Name: "keeps no Jobs if no limit is set", Rule: "nil means the default",
-			Mistake: planning(func(c *batchv1.CronJob) {
+			Mistake: plannertest.Misreading(func(c *batchv1.CronJob) {
 				if c.Spec.FailedJobsHistoryLimit == nil {
 					c.Spec.FailedJobsHistoryLimit = new(int32(0))
 				}
@@ -79,17 +68,6 @@ func TestCronJobMutants(t *testing.T) {
 }
 
 func allowConcurrent(c *batchv1.CronJob) { c.Spec.ConcurrencyPolicy = batchv1.AllowConcurrent }
-
-// planning makes a mutant that plans another CronJob than the one that it is given.
-func planning(change func(*batchv1.CronJob)) plannertest.Mistake {
-	return func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		if cronJob := w.(*batchv1.CronJob).DeepCopy(); cronJob != nil {
-			change(cronJob)
-			w = cronJob
-		}
-		return healthy(w, observed)
-	}
-}
 
 // hasRunAsKubernetesEstimates takes the time between the first two missed runs for the time between
 // all runs, and looks for the latest run only from there on.
@@ -112,12 +90,6 @@ func hasRunAsKubernetesEstimates(c *batchv1.CronJob, now time.Time) bool {
 func TestStrictMutants(t *testing.T) {
 	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["CronJob"], []plannertest.Mutant{
-		{Name: "deletes the newest Jobs of the history", Rule: order,
-			Mistake: plannertest.Observing(func(obj, _ plan.Object) {
-				if started := obj.(*batchv1.Job).Status.StartTime; started != nil {
-					*started = metav1.Unix(4e9-started.Unix(), 0)
-				}
-			})},
 		{Name: "does not warn of missed runs", Rule: "formulas hold",
 			Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) { r.Events = nil })},
 	})

@@ -2,6 +2,7 @@ package cronjob_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -13,20 +14,10 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "CronJob")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "CronJob")
-}
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "CronJob")
-}
-
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "CronJob")
-}
-
-func TestRefusalsExpire(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckRefusalsExpire, "CronJob")
 }
 
 func TestTerminatingNamespace(t *testing.T) {

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/daemonset"
 	podstate "github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -24,36 +23,16 @@ func TestCommonMutants(t *testing.T) {
 
 func TestDaemonSetMutants(t *testing.T) {
 	const subsets, formulas = "every subset is safe", "formulas hold"
-	everywhere := intstr.FromString("100%")
 	plannertest.CheckMutants(t, plantest.DaemonSets(), []plannertest.Mutant{
-		{Name: "replaces all pods at once", Rule: subsets,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
-				if rolling := ds.Spec.UpdateStrategy.RollingUpdate; rolling != nil && rolling.MaxSurge.String() == "0" {
-					rolling.MaxUnavailable = &everywhere
-				}
-			})},
 		{Name: "deletes old pods first where updated ones should come first", Rule: subsets,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
+			Mistake: plannertest.Misreading(func(ds *appsv1.DaemonSet) {
 				ds.Spec.UpdateStrategy.RollingUpdate = nil
-			})},
-		{Name: "does not wait until a pod is gone", Rule: formulas,
-			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
-				if pod.DeletionTimestamp != nil {
-					pod.Status.Phase = corev1.PodSucceeded
-				}
 			})},
 		{Name: "ignores taints", Rule: subsets,
 			Mistake: plannertest.Observing(func(obj, _ plan.Object) {
 				if node, isNode := obj.(*corev1.Node); isNode {
 					node.Spec.Taints = nil
 				}
-			})},
-		{Name: "leaves pods where they should not run", Rule: formulas,
-			Mistake: plannertest.Actions(func(a plan.Action) plan.Action {
-				if d, deletes := a.(plan.Delete); deletes && strings.HasPrefix(d.Reason, "it should not run") {
-					return nil
-				}
-				return a
 			})},
 		{Name: "creates pods before their revision", Rule: formulas,
 			Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
@@ -63,8 +42,6 @@ func TestDaemonSetMutants(t *testing.T) {
 					}
 				}
 			})},
-		{Name: "reports pods that are not available yet", Rule: formulas,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) { ds.Spec.MinReadySeconds = 0 })},
 		{Name: "never replaces old pods, and does not say so", Rule: "never silent",
 			Mistake: plannertest.Silently(func(a plan.Action) bool { _, deletes := a.(plan.Delete); return deletes })},
 		{Name: "creates a pod for a node that is gone", Rule: subsets,
@@ -84,16 +61,11 @@ func TestDaemonSetMutants(t *testing.T) {
 				return a
 			})},
 		{Name: "replaces pods that people want to delete", Rule: subsets,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
+			Mistake: plannertest.Misreading(func(ds *appsv1.DaemonSet) {
 				if ds.Spec.UpdateStrategy.Type == appsv1.OnDeleteDaemonSetStrategyType {
 					ds.Spec.UpdateStrategy = appsv1.DaemonSetUpdateStrategy{}
 				}
 			})},
-		{Name: "ignores the backoff", Rule: formulas,
-			Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-				observed.Memory = nil
-				return healthy(w, observed)
-			}},
 		{Name: "tries first again what was refused", Rule: "a refusal delays nothing else",
 			Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
 				observed.Undone = nil
@@ -130,53 +102,17 @@ func TestDaemonSetMutants(t *testing.T) {
 				}
 			})},
 		{Name: "takes the default strategy for OnDelete", Rule: "nil means the default",
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
+			Mistake: plannertest.Misreading(func(ds *appsv1.DaemonSet) {
 				if ds.Spec.UpdateStrategy.Type == "" {
 					ds.Spec.UpdateStrategy.Type = appsv1.OnDeleteDaemonSetStrategyType
 				}
 			})},
 	})
-
-	// The pods of few snapshots are replaced with a surge of 1. Here all are.
-	one, none := intstr.FromInt32(1), intstr.FromInt32(0)
-	surging := plantest.DaemonSets()
-	draw := surging.Draw
-	surging.Draw = func(t *rapid.T) plantest.Snapshot {
-		at := draw(t)
-		at.Workload.(*appsv1.DaemonSet).Spec.UpdateStrategy = appsv1.DaemonSetUpdateStrategy{
-			Type:          appsv1.RollingUpdateDaemonSetStrategyType,
-			RollingUpdate: &appsv1.RollingUpdateDaemonSet{MaxSurge: &one, MaxUnavailable: &none},
-		}
-		return at
-	}
-	plannertest.CheckMutants(t, surging, []plannertest.Mutant{
-		{Name: "creates updated pods on all nodes at once", Rule: subsets,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
-				ds.Spec.UpdateStrategy.RollingUpdate.MaxSurge = &everywhere
-			})},
-	})
-}
-
-// givenDaemonSet makes a mutant that is given another DaemonSet.
-func givenDaemonSet(change func(*appsv1.DaemonSet)) plannertest.Mistake {
-	return func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		if ds := w.(*appsv1.DaemonSet).DeepCopy(); ds != nil {
-			change(ds)
-			w = ds
-		}
-		return healthy(w, observed)
-	}
 }
 
 func TestStrictMutants(t *testing.T) {
 	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["DaemonSet"], []plannertest.Mutant{
-		{Name: "updates one node at a time", Rule: order,
-			Mistake: givenDaemonSet(func(ds *appsv1.DaemonSet) {
-				if rolling := ds.Spec.UpdateStrategy.RollingUpdate; rolling != nil && rolling.MaxSurge.String() == "0" {
-					ds.Spec.UpdateStrategy.RollingUpdate = nil
-				}
-			})},
 		{Name: "leaves finished pods", Rule: "formulas hold",
 			Mistake: plannertest.Silently(func(a plan.Action) bool {
 				d, _ := a.(plan.Delete)

@@ -3,6 +3,7 @@ package daemonset_test
 import (
 	"slices"
 	"testing"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,20 +21,10 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "DaemonSet")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "DaemonSet")
-}
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "DaemonSet")
-}
-
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "DaemonSet")
-}
-
-func TestRefusalsExpire(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckRefusalsExpire, "DaemonSet")
 }
 
 func TestTerminatingNamespace(t *testing.T) {

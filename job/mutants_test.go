@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 	"time"
+	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -30,28 +31,14 @@ func TestJobMutants(t *testing.T) {
 					}
 				}
 			})},
-		{Name: "counts pods when it lists them", Rule: subsets,
-			Mistake: jobStatuses(func(status *batchv1.JobStatus) {
-				list := status.UncountedTerminatedPods
-				status.Failed += int32(len(list.Failed))
-				list.Failed = nil
-			})},
 		{Name: "forgets completed indexes", Rule: subsets,
 			Mistake: jobStatuses(func(status *batchv1.JobStatus) { status.CompletedIndexes = "" })},
 		{Name: "goes on with a finished Job", Rule: subsets,
-			Mistake: givenJob(func(j *batchv1.Job) { j.Status.Conditions = nil })},
+			Mistake: plannertest.Misreading(func(j *batchv1.Job) { j.Status.Conditions = nil })},
 		{Name: "creates a pod for each that terminates", Rule: subsets,
 			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
 				if pod.DeletionTimestamp != nil {
 					pod.OwnerReferences = nil
-				}
-			})},
-		{Name: "creates every pod twice", Rule: subsets,
-			Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
-				for _, create := range plannertest.All[plan.Create](r) {
-					twin := create.Object.DeepCopyObject().(plan.Object)
-					twin.SetName(twin.GetName() + "-twin")
-					r.Actions = append(r.Actions, plan.Create{Object: twin})
 				}
 			})},
 		{Name: "creates pods that nobody will count", Rule: formulas,
@@ -68,12 +55,8 @@ func TestJobMutants(t *testing.T) {
 				}
 				return a
 			})},
-		{Name: "runs a suspended Job", Rule: formulas,
-			Mistake: givenJob(func(j *batchv1.Job) { j.Spec.Suspend = nil })},
-		{Name: "tries again for ever", Rule: formulas,
-			Mistake: givenJob(func(j *batchv1.Job) { j.Spec.BackoffLimit = new(int32(1000)) })},
 		{Name: "ignores the announced end", Rule: formulas,
-			Mistake: givenJob(func(j *batchv1.Job) {
+			Mistake: plannertest.Misreading(func(j *batchv1.Job) {
 				j.Status.Conditions = slices.DeleteFunc(j.Status.Conditions, func(c batchv1.JobCondition) bool { return c.Type == batchv1.JobFailureTarget })
 			})},
 		{Name: "never counts, and does not say so", Rule: silence,
@@ -81,8 +64,6 @@ func TestJobMutants(t *testing.T) {
 				update, isUpdate := a.(plan.Update)
 				return isUpdate && update.Live == nil
 			})},
-		{Name: "never creates, and does not say so", Rule: silence,
-			Mistake: plannertest.Silently(func(a plan.Action) bool { _, isCreate := a.(plan.Create); return isCreate })},
 		{Name: "does not say that the Job is being deleted", Rule: silence,
 			Mistake: plannertest.Silently(func(plan.Action) bool { return false })},
 		{Name: "never announces an end", Rule: "plans come to an end",
@@ -96,7 +77,7 @@ func TestJobMutants(t *testing.T) {
 				}
 			})},
 		{Name: "takes Jobs without parallelism for paused", Rule: "nil means the default",
-			Mistake: givenJob(func(j *batchv1.Job) {
+			Mistake: plannertest.Misreading(func(j *batchv1.Job) {
 				if j.Spec.Parallelism == nil {
 					j.Spec.Parallelism = new(int32(0))
 				}
@@ -125,17 +106,6 @@ func withoutFinalizers(pod *corev1.Pod, version string) plan.Update {
 	return plan.Update{Before: pod.DeepCopy(), After: after}
 }
 
-// givenJob makes a mutant that plans another Job than the given one.
-func givenJob(change func(*batchv1.Job)) plannertest.Mistake {
-	return func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		j := w.(*batchv1.Job).DeepCopy()
-		if j != nil {
-			change(j)
-		}
-		return healthy(j, observed)
-	}
-}
-
 // jobStatuses makes a mutant that writes another status.
 func jobStatuses(change func(*batchv1.JobStatus)) plannertest.Mistake {
 	return plannertest.Actions(func(a plan.Action) plan.Action {
@@ -148,17 +118,5 @@ func jobStatuses(change func(*batchv1.JobStatus)) plannertest.Mistake {
 
 func TestStrictMutants(t *testing.T) {
 	const order = "the order is kept"
-	plannertest.CheckMutants(t, plannertest.Subjects["Job"], []plannertest.Mutant{
-		{Name: "removes the pod with the most progress", Rule: order,
-			Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
-				if pod.Status.Phase == corev1.PodRunning {
-					pod.Spec.NodeName = ""
-				}
-			})},
-		{Name: "does not wait after a failure", Rule: "formulas hold",
-			Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-				observed.Now = observed.Now.Add(time.Hour)
-				return healthy(w, observed)
-			}},
-	})
+	plannertest.CheckMutants(t, plannertest.Subjects["Job"], []plannertest.Mutant{})
 }

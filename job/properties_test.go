@@ -2,6 +2,7 @@ package job_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -13,20 +14,10 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "Job")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "Job")
-}
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "Job")
-}
-
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "Job")
-}
-
-func TestRefusalsExpire(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckRefusalsExpire, "Job")
 }
 
 func TestTerminatingNamespace(t *testing.T) {

@@ -111,3 +111,8 @@ func TestGuaranteeConverges(t *testing.T) {
 		}),
 	})
 }
+
+// A write that was refused is tried again, even while the API server keeps refusing other objects.
+func TestGuaranteeRefusalsExpire(t *testing.T) {
+	plannertest.CheckRefusalsExpire(t, plannertest.Subjects["ReplicaSet"])
+}

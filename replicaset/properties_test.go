@@ -39,10 +39,6 @@ func TestEdgeValuesOccur(t *testing.T) {
 	})
 }
 
-func TestRefusalsExpire(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckRefusalsExpire, "ReplicaSet")
-}
-
 func TestTerminatingNamespace(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckTerminatingNamespace, "ReplicaSet")
 }

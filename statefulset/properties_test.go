@@ -2,6 +2,7 @@ package statefulset_test
 
 import (
 	"testing"
+	_ "time/tzdata"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -13,20 +14,10 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "StatefulSet", "StatefulSet in Parallel")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "StatefulSet", "StatefulSet in Parallel")
-}
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "StatefulSet", "StatefulSet in Parallel")
-}
-
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "StatefulSet", "StatefulSet in Parallel")
-}
-
-func TestRefusalsExpire(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckRefusalsExpire, "StatefulSet", "StatefulSet in Parallel")
 }
 
 func TestTerminatingNamespace(t *testing.T) {

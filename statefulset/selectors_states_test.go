@@ -52,7 +52,7 @@ var selectorScopes = []plannertest.Search{
 	}},
 }
 
-func TestStatesWithSelectors(t *testing.T) { plannertest.CheckStates(t, selectorScopes) }
+func TestSelectorStates(t *testing.T) { plannertest.CheckStates(t, selectorScopes) }
 
 func TestStatesFindMutantsOfSelectors(t *testing.T) {
 	scope := func(name string) plantest.Scope { return plannertest.ScopeOf(selectorScopes, name) }

@@ -102,11 +102,7 @@ func Silently(isLeftOut func(plan.Action) bool) Mistake {
 func GivesUp(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 	result, err := healthy(workload, observed)
 	rest := result.Result
-	rest.Actions = generic.Without(rest.Actions, func(a plan.Action) bool {
-		return slices.ContainsFunc(observed.Undone, func(u plan.Undone) bool {
-			return u.Refusal != nil && u.Action.Target() == a.Target()
-		})
-	})
+	rest.Actions = generic.Without(rest.Actions, func(a plan.Action) bool { return wasRefused(observed, a) })
 	if rest.Empty() {
 		result.Result = rest
 	}

@@ -4,9 +4,11 @@ import (
 	"context"
 	"slices"
 	"testing"
+	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -19,7 +21,29 @@ import (
 // the first rounds. Then the host must come to rest, so no condition flaps. And a new host, which
 // meets only the lasting refusals, must find nothing left to do.
 func CheckRefusalsExpire(t *testing.T, subject plantest.Subject) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(withoutLog{t}, refusalsExpire(subject))
+	t.Run("catches a planner that only repeats what was refused", func(t *testing.T) {
+		if !Finds(plantest.Rule{Check: refusalsExpire(Mutated(subject, onlyRepeats))}, 5_000) {
+			t.Error("nothing is found")
+		}
+	})
+}
+
+var onlyRepeats = Spoil(func(_ plan.Object, observed workloads.Observed, r *workloads.Result) {
+	repeated := generic.Filter(r.Actions, func(a plan.Action) bool { return wasRefused(observed, a) })
+	if len(repeated) > 0 {
+		r.Actions = repeated
+	}
+})
+
+func wasRefused(observed workloads.Observed, a plan.Action) bool {
+	return slices.ContainsFunc(observed.Undone, func(u plan.Undone) bool {
+		return u.Refusal != nil && u.Action.Target() == a.Target()
+	})
+}
+
+func refusalsExpire(subject plantest.Subject) func(*rapid.T) {
+	return func(t *rapid.T) {
 		start := subject.Draw(t)
 		s := &refusingServer{t: t, subject: subject, at: start, lasting: map[writeOf]bool{}, isFlaky: true}
 		var first host.Workload
@@ -28,7 +52,7 @@ func CheckRefusalsExpire(t *testing.T, subject plantest.Subject) {
 		}
 		s.isFlaky = false
 		if !s.settle(&first) {
-			t.Fatalf("the host does not come to rest: %v\n%#v", s.done, start)
+			t.Fatalf("guarantee RefusalsExpire: the host does not come to rest: %v\n%#v", s.done, start)
 		}
 		second := host.Workload{Memory: first.Memory}
 		for _, u := range first.Undone {
@@ -38,9 +62,10 @@ func CheckRefusalsExpire(t *testing.T, subject plantest.Subject) {
 		}
 		s.done = nil
 		if s.settle(&second); len(s.done) > 0 {
-			t.Fatalf("only a new host goes on with %v\nlasting refusals: %v\n%#v", s.done, s.lasting, start)
+			t.Fatalf("guarantee RefusalsExpire: only a new host goes on with %v\nlasting refusals: %v\n%#v",
+				s.done, s.lasting, start)
 		}
-	})
+	}
 }
 
 // refusingServer is the host.Server and the host.View of a snapshot. Time stands still.

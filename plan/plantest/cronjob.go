@@ -1,16 +1,15 @@
 package plantest
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"time"
+	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/cronjob"
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -56,7 +55,7 @@ func CronJobs() Subject {
 		},
 
 		Step:      cronJobStep,
-		StaleStep: cronJobHistory,
+		StaleStep: cronJobStaleStep,
 		Formulas:  cronJobFormulas,
 		Goal:      cronJobGoal,
 		Rounds:    6, // delete what runs, create the Job, report it, clean up the history
@@ -107,79 +106,6 @@ var isDue = map[string]func(wall time.Time) bool{
 	"59 11 * * *":   func(wall time.Time) bool { return wall.Hour() == 11 && wall.Minute() == 59 },
 	"58,59 * * * *": func(wall time.Time) bool { return wall.Minute() >= 58 },
 	"0 0 31 2 *":    func(time.Time) bool { return false },
-}
-
-// drawCronJob draws a CronJob around the time of a run, and up to six Jobs.
-func drawCronJob(t *rapid.T) Snapshot {
-	policy := cronjob.Policy{DaylightSaving: Pick(t, "daylight saving", cronjob.EveryMatch, cronjob.OncePerSlot)}
-	c := &batchv1.CronJob{
-		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: metav1.NamespaceDefault, Name: "tick", UID: "uid-of-tick", Generation: 1, CreationTimestamp: Past(t, "created"),
-		},
-		Spec: batchv1.CronJobSpec{
-			Schedule:                   Pick(t, "schedule", "* * * * *", "* * * * *", "*/2 * * * *", "59 11 * * *", "58,59 * * * *", "0 0 31 2 *"),
-			TimeZone:                   Pick(t, "time zone", nil, nil, new("UTC"), new("Asia/Kolkata"), new("Europe/Berlin")),
-			ConcurrencyPolicy:          Pick(t, "concurrency", "", batchv1.ForbidConcurrent, batchv1.ReplaceConcurrent, batchv1.AllowConcurrent),
-			StartingDeadlineSeconds:    Pick(t, "deadline", nil, nil, nil, new(int64(60)), new(int64(5)), new(int64(0)), new(int64(1<<60))),
-			SuccessfulJobsHistoryLimit: Pick(t, "successful Jobs kept", nil, new(int32(0)), new(int32(1))),
-			FailedJobsHistoryLimit:     Pick(t, "failed Jobs kept", nil, new(int32(0)), new(int32(2))),
-			JobTemplate:                tickTemplate(),
-		},
-	}
-	if Rarely(t, "own kind", 6) {
-		c.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Chime"}
-	}
-	if Rarely(t, "suspended", 8) {
-		c.Spec.Suspend = new(true)
-	}
-	if !Rarely(t, "never ran", 4) {
-		c.Status.LastScheduleTime = new(Past(t, "last run"))
-	}
-	if Rarely(t, "succeeded before", 3) {
-		c.Status.LastSuccessfulTime = new(Past(t, "last success"))
-	}
-	if Rarely(t, "deleted", 10) {
-		c.DeletionTimestamp, c.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
-	}
-	if Rarely(t, "missing", 6) {
-		c.Status.Active = append(c.Status.Active, corev1.ObjectReference{Name: "tick-1", Namespace: metav1.NamespaceDefault, UID: "uid-gone"})
-	}
-	var others []plan.Object
-	owner := *metav1.NewControllerRef(c, c.GroupVersionKind())
-	for i := range rapid.IntRange(0, 6).Draw(t, "jobs") {
-		j := drawTick(t, i, c, owner)
-		if slices.ContainsFunc(others, func(other plan.Object) bool { return other.GetName() == j.Name }) {
-			continue
-		}
-		others = append(others, j)
-		if (ending(j) == "") != Rarely(t, "the list is wrong", 6) {
-			c.Status.Active = append(c.Status.Active, corev1.ObjectReference{
-				APIVersion: "batch/v1", Kind: "Job", Namespace: j.Namespace, Name: j.Name, UID: j.UID, ResourceVersion: "5",
-			})
-		}
-	}
-	return NewSnapshot(policy, c, others...)
-}
-
-// drawTick draws the Job of a run, or one that a person created.
-func drawTick(t *rapid.T, i int, c *batchv1.CronJob, owner metav1.OwnerReference) *batchv1.Job {
-	j := &batchv1.Job{ObjectMeta: DrawMetadata(t, fmt.Sprintf("by-hand-%d", i), owner, map[string]string{"app": "tick"}), Spec: *c.Spec.JobTemplate.Spec.DeepCopy()}
-	if run := Past(t, "run").UTC().Truncate(time.Minute); !Rarely(t, "by hand", 6) {
-		j.Name = jobOf(run)
-		j.Annotations = map[string]string{batchv1.CronJobScheduledTimestampAnnotation: run.Format(time.RFC3339)}
-	}
-	if rapid.Bool().Draw(t, "started") {
-		j.Status.StartTime = new(Past(t, "started at"))
-	}
-	switch how := Pick(t, "ending", "", batchv1.JobComplete, batchv1.JobFailed); how {
-	case batchv1.JobComplete:
-		j.Status.CompletionTime = new(Past(t, "completed at"))
-		fallthrough
-	case batchv1.JobFailed:
-		j.Status.Conditions = []batchv1.JobCondition{{Type: how, Status: corev1.ConditionTrue}}
-	}
-	return j
 }
 
 // jobOf is the name of the Job for a run.
@@ -288,31 +214,6 @@ func (c ticks) startsNow() bool {
 	return !c.run.IsZero() && (c.cronJob.Spec.ConcurrencyPolicy != batchv1.ReplaceConcurrent || len(c.running) == 0)
 }
 
-// cronJobStep: only the run that is due starts.
-func cronJobStep(before, after Snapshot) error {
-	had := countTicks(before)
-	for _, j := range newJobs(before, after) {
-		if run := runOf(j); !had.startsNow() || !run.Equal(had.run) {
-			return fmt.Errorf("the run of %s starts, and it may not", run)
-		}
-	}
-	return cronJobHistory(before, after)
-}
-
-// cronJobHistory: no run starts twice, and lastScheduleTime never goes back.
-func cronJobHistory(before, after Snapshot) error {
-	for _, j := range newJobs(before, after) {
-		if _, err := before.Server.Get(plan.RefTo(recordOf(j))); err == nil {
-			return fmt.Errorf("the run of %s starts a second time", runOf(j))
-		}
-	}
-	was, is := before.Workload.(*batchv1.CronJob).Status.LastScheduleTime, after.Workload.(*batchv1.CronJob).Status.LastScheduleTime
-	if was != nil && (is == nil || is.Before(was)) {
-		return fmt.Errorf("lastScheduleTime goes back from %s to %s", was, is)
-	}
-	return nil
-}
-
 func newJobs(before, after Snapshot) []*batchv1.Job {
 	return slices.DeleteFunc(All[*batchv1.Job](after), func(j *batchv1.Job) bool {
 		_, err := before.Server.Get(plan.RefTo(j))
@@ -325,45 +226,6 @@ func recordOf(j *batchv1.Job) plan.Object {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: j.Namespace, Name: "started-" + j.Name}}
 }
 
-// cronJobFormulas: a plan creates the Job of the run that is due, or deletes those that the run
-// replaces. It deletes as many finished Jobs as the history has too many. The status reports the
-// Jobs.
-func cronJobFormulas(s Snapshot, result workloads.Result) error {
-	count := countTicks(s)
-	memory, _ := s.Memory.(cronjob.Memory)
-	if reported := count.cronJob.Status.LastScheduleTime; !memory.LastRun.IsZero() && (reported == nil || memory.LastRun.After(reported.Time)) {
-		return nil // the host knows of a run that the objects may not show: cronJobHistory checks that
-	}
-	var created string
-	var deleted []types.UID
-	for _, a := range result.Actions {
-		switch a := a.(type) {
-		case plan.Create:
-			created += a.Object.GetName()
-		case plan.Delete:
-			deleted = append(deleted, a.Object.UID)
-		}
-	}
-	if want := jobOf(count.run); count.startsNow() && created != want || !count.startsNow() && created != "" {
-		return fmt.Errorf("%q is created, not %q", created, want)
-	}
-	isDeleted := func(uid types.UID) bool { return slices.Contains(deleted, uid) }
-	replaces := !count.run.IsZero() && !count.startsNow()
-	for _, uid := range count.running {
-		if isDeleted(uid) != replaces {
-			return fmt.Errorf("the Job with the UID %s runs, and deleted is %t", uid, isDeleted(uid))
-		}
-	}
-	for how, surplus := range count.surplus() {
-		kept := generic.Without(count.finished[how], isDeleted)
-		gone := len(count.finished[how]) - len(kept)
-		if (gone > surplus || gone < surplus-count.traces[how]) && count.cronJob.DeletionTimestamp == nil {
-			return fmt.Errorf("%d Jobs that are %s are deleted, not %d", gone, how, surplus)
-		}
-	}
-	return count.compareStatus(result.Status.(batchv1.CronJobStatus))
-}
-
 // surplus is how many finished Jobs the history has too many. Those that have to stay count, too.
 func (c ticks) surplus() map[batchv1.JobConditionType]int {
 	exceeds := func(how batchv1.JobConditionType, limit *int32) int {
@@ -373,35 +235,4 @@ func (c ticks) surplus() map[batchv1.JobConditionType]int {
 		batchv1.JobComplete: exceeds(batchv1.JobComplete, c.cronJob.Spec.SuccessfulJobsHistoryLimit),
 		batchv1.JobFailed:   exceeds(batchv1.JobFailed, c.cronJob.Spec.FailedJobsHistoryLimit),
 	}
-}
-
-func (c ticks) compareStatus(status batchv1.CronJobStatus) error {
-	var listed []types.UID
-	for _, ref := range status.Active {
-		listed = append(listed, ref.UID)
-	}
-	slices.Sort(listed)
-	slices.Sort(c.active)
-	if !slices.Equal(listed, c.active) || !status.LastScheduleTime.Equal(c.lastRun) || !status.LastSuccessfulTime.Equal(c.lastSuccess) {
-		return fmt.Errorf("the status is %s, but %v are active, the last run was at %s, and the last success at %s",
-			compact(status), c.active, c.lastRun, c.lastSuccess)
-	}
-	return nil
-}
-
-// cronJobGoal: no run is due, the history is within its limits, and the status reports the Jobs.
-func cronJobGoal(s Snapshot) error {
-	count := countTicks(s)
-	switch {
-	case count.cronJob.DeletionTimestamp != nil:
-		return errors.New("the CronJob is being deleted")
-	case !count.run.IsZero():
-		return fmt.Errorf("the run of %s is due", count.run)
-	}
-	for how, surplus := range count.surplus() {
-		if surplus > count.traces[how] {
-			return fmt.Errorf("the history has %d Jobs too many that are %s", surplus, how)
-		}
-	}
-	return count.compareStatus(count.cronJob.Status)
 }

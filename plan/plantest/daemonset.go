@@ -2,19 +2,13 @@ package plantest
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
-	"maps"
 	"slices"
-	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
@@ -93,33 +87,6 @@ func DaemonSets() Subject {
 	}
 }
 
-// daemonSetActionFollows: the pods of a template come once its revision exists. A revision stays as
-// long as it has pods. An updated pod starts beside an old one once no other pod is on the node, and
-// only then the old one goes.
-func daemonSetActionFollows(at Snapshot, waiting, refused plan.Action) bool {
-	if _, deletes := refused.(plan.Delete); !deletes {
-		return refused.Target().Kind == "ControllerRevision" && waiting.Target().Kind == "Pod"
-	}
-	node := func(a plan.Action) string {
-		pod, err := at.Server.Get(a.Target())
-		if err != nil {
-			return ""
-		}
-		return nodeOf(pod.(*corev1.Pod))
-	}
-	return refused.Target().Kind == "Pod" && (waiting.Target().Kind == "ControllerRevision" || node(waiting) == node(refused))
-}
-
-// becomesAvailable reports whether a pod becomes available at this very instant. The planner always
-// wakes for this. But the plan is empty if the status does not count the pod, and no update waits
-// for it.
-func becomesAvailable(s Snapshot) bool {
-	minReadySeconds := s.Workload.(*appsv1.DaemonSet).Spec.MinReadySeconds
-	return slices.ContainsFunc(All[*corev1.Pod](s), func(pod *corev1.Pod) bool {
-		return isAvailable(pod, minReadySeconds, s.Now) && !isAvailable(pod, minReadySeconds, s.Now.Add(-1))
-	})
-}
-
 func rollingUpdate(maxUnavailable, maxSurge string) appsv1.DaemonSetUpdateStrategy {
 	return appsv1.DaemonSetUpdateStrategy{
 		Type: appsv1.RollingUpdateDaemonSetStrategyType,
@@ -127,111 +94,6 @@ func rollingUpdate(maxUnavailable, maxSurge string) appsv1.DaemonSetUpdateStrate
 			MaxUnavailable: new(intstr.Parse(maxUnavailable)), MaxSurge: new(intstr.Parse(maxSurge)),
 		},
 	}
-}
-
-// drawDaemonSet draws a DaemonSet with its history, up to four nodes, and up to seven pods.
-func drawDaemonSet(t *rapid.T) Snapshot {
-	policy := daemonset.Policy{Burst: Pick(t, "burst", 0, 0, 1, 2), IgnoreDownNodes: Rarely(t, "down nodes ignored", 3)}
-	ds := &appsv1.DaemonSet{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "DaemonSet"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "web", UID: "uid-of-web", Generation: 3},
-		Spec: appsv1.DaemonSetSpec{
-			MinReadySeconds:      Pick[int32](t, "minReadySeconds", 0, 0, 5, 10),
-			Selector:             selectApp("web"),
-			Template:             webTemplate(),
-			RevisionHistoryLimit: Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1))),
-			UpdateStrategy: Pick(t, "strategy", appsv1.DaemonSetUpdateStrategy{}, rollingUpdate("1", "0"), rollingUpdate("34%", "0"),
-				rollingUpdate("0", "1"), rollingUpdate("0", "2"), rollingUpdate("0", "50%"),
-				appsv1.DaemonSetUpdateStrategy{Type: appsv1.OnDeleteDaemonSetStrategyType}),
-		},
-	}
-	switch spec := &ds.Spec.Template.Spec; Pick(t, "nodes", "all", "all", "all", "with a label", "tainted") {
-	case "with a label":
-		spec.NodeSelector = map[string]string{"disk": "ssd"}
-	case "tainted":
-		spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
-	}
-	if Rarely(t, "own kind", 6) {
-		ds.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Fleet"}
-	}
-	if Rarely(t, "deleted", 10) {
-		ds.DeletionTimestamp, ds.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
-	}
-	if rapid.Bool().Draw(t, "status") {
-		count := rapid.Int32Range(0, 4)
-		ds.Status.DesiredNumberScheduled = count.Draw(t, "status.desiredNumberScheduled")
-		ds.Status.NumberAvailable = count.Draw(t, "status.numberAvailable")
-		ds.Status.ObservedGeneration = Pick[int64](t, "status.observedGeneration", 3, 2, 0)
-		ds.Status.Conditions = Pick(t, "conditions", nil, []appsv1.DaemonSetCondition{{Type: "Inspected", Status: corev1.ConditionTrue}})
-	}
-	owner := *metav1.NewControllerRef(ds, ds.GroupVersionKind())
-	var others []plan.Object
-	for i := range rapid.IntRange(0, 4).Draw(t, "nodes") {
-		others = append(others, drawNode(t, fmt.Sprintf("node-%d", i+1)))
-	}
-	hashes := []string{"forgotten"}
-	for i := range rapid.IntRange(0, 3).Draw(t, "revisions") {
-		revision := drawRevision(t, fmt.Sprintf("web-revision-%d", i), owner, ds.Spec.Template)
-		hashes = append(hashes, cmp.Or(revision.Labels[appsv1.ControllerRevisionHashLabelKey], revision.Name))
-		others = append(others, revision)
-	}
-	slices.Reverse(hashes)
-	isCalm := rapid.Bool().Draw(t, "calm") // or else it hardly ever comes to an update
-	for _, pod := range DrawPods(t, 7, owner, ds.Spec.Template, func(t *rapid.T, i int, pod *corev1.Pod) {
-		if isCalm {
-			pod.ObjectMeta = metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID, Labels: maps.Clone(ds.Spec.Template.Labels), OwnerReferences: []metav1.OwnerReference{owner}}
-			start(pod, fmt.Sprintf("node-%d", i%4+1), Epoch.Add(-time.Hour))
-			if Rarely(t, "not ready", 4) {
-				setReady(pod, corev1.ConditionFalse, seconds(Epoch))
-			}
-		}
-		if pod.Labels != nil {
-			pod.Labels[appsv1.ControllerRevisionHashLabelKey] = Pick(t, "hash", hashes...)
-		}
-		if pod.Spec.NodeName == "" {
-			pod.Spec.Affinity = daemonset.NewPod(ds, Pick(t, "made for", "node-1", "node-2", "node-4")).Spec.Affinity
-		}
-	}) {
-		others = append(others, pod)
-	}
-	s := NewSnapshot(policy, ds, others...)
-	if Rarely(t, "a pod has failed before", 4) {
-		failure := daemonset.Failure{Pod: "uid-of-a-former-pod", Deleted: Epoch.Add(-time.Second), Retry: Epoch.Add(time.Second)}
-		s.Memory = daemonset.Memory{Generation: 3, Failures: map[string]daemonset.Failure{"node-1": failure}}
-	}
-	return s
-}
-
-func drawNode(t *rapid.T, name string) *corev1.Node {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID("uid-of-" + name)}}
-	if rapid.Bool().Draw(t, "ssd") {
-		node.Labels = map[string]string{"disk": "ssd"}
-	}
-	if Rarely(t, "down", 4) {
-		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: Pick(t, "ready", corev1.ConditionUnknown, corev1.ConditionFalse)}}
-	}
-	node.Spec.Taints = Pick(t, "taints", nil, nil, nil,
-		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoSchedule}},
-		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoExecute}},
-		[]corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}})
-	return node
-}
-
-// drawRevision draws a revision of the template with one of three images.
-func drawRevision(t *rapid.T, name string, owner metav1.OwnerReference, template corev1.PodTemplateSpec) *appsv1.ControllerRevision {
-	held := template.DeepCopy()
-	held.Spec.Containers[0].Image = Pick(t, "image", template.Spec.Containers[0].Image, "web:old", "web:older")
-	data, err := revisions.Data(held)
-	if err != nil {
-		t.Fatal(err)
-	}
-	revision := &appsv1.ControllerRevision{ObjectMeta: DrawMetadata(t, name, owner, template.Labels)}
-	revision.Revision = rapid.Int64Range(1, 4).Draw(t, "revision")
-	revision.Data.Raw = data
-	if revision.Labels != nil && !Rarely(t, "without a hash", 5) {
-		revision.Labels[appsv1.ControllerRevisionHashLabelKey] = "hash-of-" + name
-	}
-	return revision
 }
 
 // daemonNodes are the nodes of a DaemonSet and its pods there, counted in the plainest way.
@@ -377,161 +239,12 @@ func (c daemonNodes) limits(nodes int) (maxUnavailable, maxSurge int) {
 	return maxUnavailable, maxSurge
 }
 
-// daemonSetStep: no node has a pod too many, or a new pod where it should not run. No more nodes
-// lose their available pod than the strategy allows, and no more nodes get a second pod.
-func daemonSetStep(before, after Snapshot) error {
-	hashes := currentHashes(before, after)
-	had, has := countDaemonPods(before, hashes), countDaemonPods(after, hashes)
-	most := 1
-	if _, surge := had.limits(1); surge > 0 {
-		most = 2
-	}
-	policy, _ := before.Policy.(daemonset.Policy)
-	unavailable, lost, surged, surging := 0, 0, 0, 0
-	for name, now := range has.byName {
-		then := cmp.Or(had.byName[name], &daemonNode{})
-		switch most := max(then.live, most+then.replaced); {
-		case now.live > most:
-			return fmt.Errorf("%d pods are on %s, and no more than %d may", now.live, name, most)
-		case now.live > then.live && !now.shouldRun:
-			return fmt.Errorf("%s gets a pod and should not run it", name)
-		}
-		// The planner ignores fewer nodes: whether an update has broken one shows only in a
-		// history.
-		isIgnored := policy.IgnoreDownNodes && then.isDown && len(then.own) > 0 && !then.hadUpdate
-		if now.shouldRun && !then.available && !isIgnored {
-			unavailable++
-		}
-		hasSurplus := then.old > 1 || then.updated > 1 || then.old+then.updated > most // the oldest stays, available or not
-		if now.shouldRun && then.available && !now.available && !hasSurplus {
-			lost++
-		}
-		if then.oldAvailable && then.surging {
-			surged++
-		}
-		if now.shouldContinue && now.oldAvailable && now.surging && then.replaced == 0 {
-			surging++
-		}
-	}
-	maxUnavailable, maxSurge := had.limits(had.desired)
-	if budget := max(0, maxUnavailable-unavailable); lost > budget {
-		return fmt.Errorf("%d nodes lose their available pod, and no more than %d may", lost, budget)
-	}
-	if surging > max(surged, maxSurge) {
-		return fmt.Errorf("%d nodes have a second pod, and no more than %d may", surging, max(surged, maxSurge))
-	}
-	return nil
+const hashLabel = appsv1.ControllerRevisionHashLabelKey
+
+// podsPerNode is how many pods the strategy allows on one node.
+func (c daemonNodes) podsPerNode() int {
+	_, surge := c.limits(1)
+	return 1 + min(1, surge)
 }
 
-// daemonSetFormulas: each node that lacks its pod gets one, and misplaced pods go, both up to the
-// burst. The status reports the nodes.
-func daemonSetFormulas(s Snapshot, result workloads.Result) error {
-	hashes := currentHashes(s)
-	count := countDaemonPods(s, hashes)
-	if count.ds.DeletionTimestamp != nil {
-		return nil
-	}
-	policy, _ := s.Policy.(daemonset.Policy)
-	burst := cmp.Or(policy.Burst, 250)
-	created, deleted := map[string]bool{}, map[types.UID]bool{}
-	for _, a := range result.Actions {
-		switch a := a.(type) {
-		case plan.Create:
-			if pod, isPod := a.Object.(*corev1.Pod); isPod {
-				created[nodeOf(pod)] = true
-			}
-		case plan.Delete:
-			if a.Object.Kind == "Pod" {
-				deleted[a.Object.UID] = true
-			}
-		}
-	}
-	if len(created) > burst || len(deleted) > burst || len(created) > 0 && len(hashes) == 0 {
-		return fmt.Errorf("%d pods are created and %d deleted, the burst is %d, the hash is one of %q", len(created), len(deleted), burst, hashes)
-	}
-	_, surge := count.limits(1)
-	memory, _ := s.Memory.(daemonset.Memory)
-	for _, name := range slices.Sorted(maps.Keys(count.byName)) {
-		n := count.byName[name]
-		if created[name] && surge == 0 && len(n.own) > 0 {
-			return fmt.Errorf("%s gets a pod, and the one before still exists", name)
-		}
-		if n.shouldRun && len(n.own) == 0 && !n.hasOrphan && !created[name] && len(created) < burst && len(hashes) > 0 {
-			return fmt.Errorf("%s gets no pod", name)
-		}
-		for _, pod := range n.own {
-			if n.exists && !n.shouldContinue && pod.DeletionTimestamp == nil && !deleted[pod.UID] && len(deleted) < burst {
-				return fmt.Errorf("pod %s stays on %s", pod.Name, name)
-			}
-			isUpdated := slices.Contains(hashes, pod.Labels[appsv1.ControllerRevisionHashLabelKey])
-			last := memory.Failures[name] // an edit of the DaemonSet ends the backoff
-			mustWait := memory.Generation == count.ds.Generation && last.Pod != pod.UID && s.Now.Before(last.Retry)
-			if n.shouldContinue && isUpdated && pod.Status.Phase == corev1.PodFailed && deleted[pod.UID] && mustWait {
-				return fmt.Errorf("the failed pod %s goes before its time", pod.Name)
-			}
-		}
-	}
-	return compareDaemonSetStatus(s, count, hashes, result.Status.(appsv1.DaemonSetStatus))
-}
-
-// compareDaemonSetStatus compares a status with the nodes. The first pod of a node counts:
-// scheduled ones come first, then the oldest.
-func compareDaemonSetStatus(s Snapshot, count daemonNodes, hashes []string, got appsv1.DaemonSetStatus) error {
-	want := appsv1.DaemonSetStatus{ObservedGeneration: count.ds.Generation, DesiredNumberScheduled: int32(count.desired)}
-	for _, n := range count.byName {
-		switch {
-		case !n.exists || len(n.own) == 0:
-			continue
-		case !n.shouldRun:
-			want.NumberMisscheduled++
-			continue
-		}
-		first := slices.MinFunc(n.own, func(a, b *corev1.Pod) int {
-			isScheduled := func(pod *corev1.Pod) int { return min(1, len(pod.Spec.NodeName)) }
-			return cmp.Or(cmp.Compare(isScheduled(b), isScheduled(a)), a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
-		})
-		want.CurrentNumberScheduled++
-		if slices.Contains(hashes, first.Labels[appsv1.ControllerRevisionHashLabelKey]) {
-			want.UpdatedNumberScheduled++
-		}
-		if isReady(first) && !isFinished(first) {
-			want.NumberReady++
-		}
-		if isAvailable(first, count.ds.Spec.MinReadySeconds, s.Now) && !isFinished(first) {
-			want.NumberAvailable++
-		}
-	}
-	want.NumberUnavailable = want.DesiredNumberScheduled - want.NumberAvailable
-	got.CollisionCount, got.Conditions = nil, nil
-	if !equality.Semantic.DeepEqual(want, got) {
-		return fmt.Errorf("the status is %s, not %s", compact(got), compact(want))
-	}
-	return nil
-}
-
-// daemonSetGoal: each node that should run the pod has one that is updated and available, and the
-// status says so. With the strategy OnDelete old pods stay.
-func daemonSetGoal(s Snapshot) error {
-	hashes := currentHashes(s)
-	count := countDaemonPods(s, hashes)
-	switch {
-	case count.ds.DeletionTimestamp != nil:
-		return errors.New("the DaemonSet is being deleted")
-	case count.strays > 0:
-		return fmt.Errorf("%d pods are to be adopted or released", count.strays)
-	case len(hashes) == 0:
-		return errors.New("no revision holds the template")
-	}
-	for _, name := range slices.Sorted(maps.Keys(count.byName)) {
-		switch n := count.byName[name]; {
-		case !n.exists:
-		case n.shouldRun && (len(n.own) != 1 || !n.available):
-			return fmt.Errorf("%d pods are on %s, or the pod is not available", len(n.own), name)
-		case n.shouldRun && n.old > 0 && count.ds.Spec.UpdateStrategy.Type != appsv1.OnDeleteDaemonSetStrategyType:
-			return fmt.Errorf("the pod on %s is old", name)
-		case !n.shouldContinue && len(n.own) > 0:
-			return fmt.Errorf("%d pods are on %s, which should not run them", len(n.own), name)
-		}
-	}
-	return compareDaemonSetStatus(s, count, hashes, count.ds.Status)
-}
+func (c daemonNodes) node(name string) *daemonNode { return cmp.Or(c.byName[name], &daemonNode{}) }

@@ -46,16 +46,16 @@ func Strict(s Subject) Subject {
 	case *appsv1.Deployment:
 		s.Order, midway = deploymentOrder, drawRollout
 	case *appsv1.DaemonSet:
-		s.Order, midway = daemonSetOrder, drawDaemonSetUpdate
-		s.Formulas = both(s.Formulas, daemonSetBounds)
+		s.Order, midway = named("UpdateOrder", daemonSetOrder), drawDaemonSetUpdate
+		s.Formulas = both(s.Formulas, named("FinishedPods", finishedDaemonPods))
 	case *appsv1.StatefulSet:
 		s.Order, midway = statefulSetOrder, drawStatefulSetUpdate
 		s.Formulas = both(statefulSetStatus, statefulSetBounds) // the plain Formulas have a part of the order
 	case *batchv1.Job:
-		s.Order, midway = jobOrder, drawRunningJob
+		s.Order, midway = named("Pace", jobOrder), drawRunningJob
 		s.Formulas = both(s.Formulas, jobBounds)
 	case *batchv1.CronJob:
-		s.Order, midway = cronJobOrder, drawMissedRuns
+		s.Order, midway = named("History", cronJobOrder), drawMissedRuns
 		s.Formulas = both(s.Formulas, cronJobReports)
 	default:
 		panic(fmt.Sprintf("plantest: Strict needs the Subject of a built-in kind, and Start[0] is %T: "+
@@ -106,6 +106,11 @@ func withOrphans(t *rapid.T, at Snapshot) Snapshot {
 
 // planCheck is the type of Subject.Formulas and Subject.Order.
 type planCheck = func(Snapshot, workloads.Result) error
+
+// named makes a check of plans a part of a guarantee.
+func named(name string, check planCheck) planCheck {
+	return func(at Snapshot, result workloads.Result) error { return guarantee(name, check(at, result)) }
+}
 
 // both checks a plan twice. The first check may be nil.
 func both(first, second planCheck) planCheck {

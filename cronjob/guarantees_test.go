@@ -1,0 +1,119 @@
+package cronjob_test
+
+import (
+	"testing"
+	_ "time/tzdata"
+
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+var world = plannertest.NewWorld(plannertest.Troubled(plannertest.Subjects["CronJob"]))
+
+// No run starts twice, and lastScheduleTime never goes back, even with a stale cache.
+//
+// Exception: A run can start again if its Job is deleted before the status reports it, and the host
+// has restarted or has not received the answer to the creation.
+//
+// See runsOnce in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeRunsOnce(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "reports an older run",
+		Mistake: plannertest.Actions(func(a plan.Action) plan.Action {
+			if update, isStatus := a.(plan.UpdateStatus); isStatus {
+				update.After.(*batchv1.CronJob).Status.LastScheduleTime = &metav1.Time{}
+			}
+			return a
+		}),
+	})
+}
+
+// A CronJob starts the latest run that is due in its time zone, and no other run.
+//
+// Exception: No run starts after startingDeadlineSeconds, or while the CronJob is suspended or
+// being deleted.
+//
+// Exception: A run waits as concurrencyPolicy says, and does not start if another Job has its name.
+//
+// Exception: Between the creation of a Job and the write of lastScheduleTime, the test checks only
+// that no wrong run starts.
+//
+// See checkIsDue and checkStart in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeSchedule(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "ignores the time zone",
+		Mistake: plannertest.Misreading(func(c *batchv1.CronJob) { c.Spec.TimeZone = nil }),
+	})
+}
+
+// With Forbid, no Job starts beside an unfinished Job, and with Replace, a Job starts only after
+// the unfinished Jobs were deleted.
+//
+// Exception: With Replace, the deleted Job and its pods may still be terminating.
+//
+// Exception: A Job that a user created counts only if status.active lists it.
+//
+// See checkConcurrency in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeConcurrency(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "starts beside a running Job",
+		Mistake: plannertest.Misreading(allowConcurrent),
+	})
+}
+
+// A CronJob deletes exactly the finished Jobs beyond its history limits, the oldest first.
+//
+// Exception: A Job stays until the status reports its run.
+//
+// Exception: A CronJob that is being deleted leaves its Jobs to the garbage collector.
+//
+// Exception: This is not checked between the creation of a Job and the write of lastScheduleTime.
+//
+// See checkHistory and cronJobOrder in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeHistory(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "deletes the newest Jobs of the history",
+		Mistake: plannertest.Observing(func(obj, _ plan.Object) {
+			if started := obj.(*batchv1.Job).Status.StartTime; started != nil {
+				*started = metav1.Unix(4e9-started.Unix(), 0)
+			}
+		}),
+	})
+}
+
+// The status lists exactly the active Jobs, and has the times of the last run and the last success.
+//
+// Exception: This is not checked between the creation of a Job and the write of lastScheduleTime.
+//
+// See compareStatus in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeStatus(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "reports the status of the last plan",
+		Mistake: plannertest.Spoil(func(w plan.Object, _ workloads.Observed, r *workloads.Result) {
+			r.Status = w.(*batchv1.CronJob).Status
+		}),
+	})
+}
+
+// After the last fault or edit, no run stays due and the history is within its limits, or the plan
+// says what it waits for.
+//
+// See cronJobGoal in ../plan/plantest/cronjob_guarantees.go.
+func TestGuaranteeConverges(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "never creates, and does not say so",
+		Mistake: plannertest.Silently(func(a plan.Action) bool {
+			_, creates := a.(plan.Create)
+			return creates
+		}),
+	})
+}
+
+// A write that was refused is tried again, even while the API server keeps refusing other objects.
+func TestGuaranteeRefusalsExpire(t *testing.T) {
+	plannertest.CheckRefusalsExpire(t, plannertest.Subjects["CronJob"])
+}

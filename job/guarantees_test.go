@@ -1,0 +1,142 @@
+package job_test
+
+import (
+	"testing"
+	"time"
+	_ "time/tzdata"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+var world = plannertest.NewWorld(plannertest.Troubled(plannertest.Subjects["Job"]))
+
+// A Job creates no pod beyond spec.parallelism or the remaining completions, and none while it is
+// suspended.
+//
+// Exception: Terminating pods count only with podReplacementPolicy: Failed.
+//
+// Exception: Adopted pods can exceed the limit until a later plan removes them.
+//
+// See jobParallelism in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeParallelism(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "runs a suspended Job",
+		Mistake: plannertest.Misreading(func(j *batchv1.Job) { j.Spec.Suspend = nil }),
+	})
+}
+
+// An Indexed Job creates no pod for an index that is completed or has an active pod.
+//
+// Exception: An orphan that is still to be adopted may become a second pod of its index, until a
+// later plan removes one of them.
+//
+// See onePodPerIndex and checkFreeIndexes in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeOnePodPerIndex(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "creates every pod twice",
+		Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
+			for _, create := range plannertest.All[plan.Create](r) {
+				twin := create.Object.DeepCopyObject().(plan.Object)
+				twin.SetName(twin.GetName() + "-twin")
+				r.Actions = append(r.Actions, plan.Create{Object: twin})
+			}
+		}),
+	})
+}
+
+// Each finished pod is counted exactly once, even if the host crashes or its cache is stale.
+//
+// Exception: When a Job fails, its active pods count as failed. With a stale cache, a pod that is
+// being deleted or belongs to such a Job can count as failed although it succeeds.
+//
+// Exception: A pod is not counted if podFailurePolicy ignores it, if it lacks the finalizer or a
+// valid index, or if it succeeds at an index that has already completed or failed.
+//
+// Exception: The counts of a finished Job never change.
+//
+// See compareJobCounts in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeCountsOnce(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "counts pods when it lists them",
+		Mistake: jobStatuses(func(status *batchv1.JobStatus) {
+			list := status.UncountedTerminatedPods
+			status.Failed += int32(len(list.Failed))
+			list.Failed = nil
+		}),
+	})
+}
+
+// A Job creates no pod after more than backoffLimit failures, or once it has the condition
+// FailureTarget or SuccessCriteriaMet.
+//
+// See checkBackoffLimit in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeBackoffLimit(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "tries again for ever",
+		Mistake: plannertest.Misreading(func(j *batchv1.Job) { j.Spec.BackoffLimit = new(int32(1000)) }),
+	})
+}
+
+// After a pod has failed, the next pod is created at least 10 seconds later.
+//
+// Exception: A success ends the delay. The delay is not checked if the Job has a succeeded pod, or
+// if the failed pod is being deleted.
+//
+// Exception: With backoffLimitPerIndex, only the same index waits. That is checked only if no other
+// pod is terminating or still to be counted.
+//
+// See checkDelay in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeRetryDelay(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "does not wait after a failure",
+		Mistake: func(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
+			observed.Now = observed.Now.Add(time.Hour)
+			return healthy(w, observed)
+		},
+	})
+}
+
+// Up to the burst, one plan removes exactly the surplus pods, those with the least progress first,
+// or creates all missing pods, at the lowest free indexes.
+//
+// Exception: New pods wait for the delay after a failure.
+//
+// Exception: Pods with a duplicate or invalid index are removed first.
+//
+// Exception: This does not apply to a Job that is ending, is being deleted, or has orphans to
+// adopt.
+//
+// See jobOrder in ../plan/plantest/job_guarantees.go.
+func TestGuaranteePace(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "removes the pod with the most progress",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+			if pod.Status.Phase == corev1.PodRunning {
+				pod.Spec.NodeName = ""
+			}
+		}),
+	})
+}
+
+// After the last fault or edit, a Job finishes or is suspended with all finished pods counted, or
+// its plan says what it waits for.
+//
+// Exception: With backoffLimitPerIndex, a failed pod is counted only when its replacement exists.
+//
+// See jobGoal in ../plan/plantest/job_guarantees.go.
+func TestGuaranteeConverges(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "never creates, and does not say so",
+		Mistake: plannertest.Silently(func(a plan.Action) bool { _, isCreate := a.(plan.Create); return isCreate }),
+	})
+}
+
+// A write that was refused is tried again, even while the API server keeps refusing other objects.
+func TestGuaranteeRefusalsExpire(t *testing.T) {
+	plannertest.CheckRefusalsExpire(t, plannertest.Subjects["Job"])
+}

@@ -1,0 +1,187 @@
+package plantest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+	_ "time/tzdata"
+
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubeplan/kubeplan/cronjob"
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+func cronJobStep(before, after Snapshot) error {
+	had, errs := countTicks(before), []error{cronJobStaleStep(before, after)}
+	for _, j := range newJobs(before, after) {
+		errs = append(errs,
+			guarantee("Concurrency", had.checkConcurrency(j)),
+			guarantee("Schedule", had.checkIsDue(j)),
+		)
+	}
+	return errors.Join(errs...)
+}
+
+func cronJobStaleStep(before, after Snapshot) error {
+	return guarantee("RunsOnce", runsOnce(before, after))
+}
+
+func cronJobFormulas(s Snapshot, result workloads.Result) error {
+	count, deleted := countTicks(s), deletedBy(result, "Job")
+	memory, _ := s.Memory.(cronjob.Memory)
+	reported := generic.Deref(count.cronJob.Status.LastScheduleTime, metav1.Time{})
+	if memory.LastRun.After(reported.Time) {
+		return nil // the host knows of a run that the objects may not show: runsOnce checks that
+	}
+	return errors.Join(
+		guarantee("Schedule", count.checkStart(result)),
+		guarantee("Concurrency", count.checkReplaced(deleted)),
+		guarantee("History", count.checkHistory(deleted)),
+		guarantee("Status", count.compareStatus(result.Status.(batchv1.CronJobStatus))),
+	)
+}
+
+func (c ticks) checkConcurrency(started *batchv1.Job) error {
+	policy := c.cronJob.Spec.ConcurrencyPolicy
+	isForbidden := policy == batchv1.ForbidConcurrent && len(c.active) > 0
+	if isForbidden || policy == batchv1.ReplaceConcurrent && len(c.running) > 0 {
+		return fmt.Errorf("%s starts beside another Job, and concurrencyPolicy is %s", started.Name, policy)
+	}
+	return nil
+}
+
+// checkReplaced: a running Job is deleted if, and only if, a run replaces it.
+func (c ticks) checkReplaced(deleted map[types.UID]bool) error {
+	replaces := !c.run.IsZero() && !c.startsNow()
+	for _, uid := range c.running {
+		if deleted[uid] != replaces {
+			return fmt.Errorf("the Job with the UID %s runs, and deleted is %t", uid, deleted[uid])
+		}
+	}
+	return nil
+}
+
+func (c ticks) checkIsDue(started *batchv1.Job) error {
+	if run := runOf(started); c.run.IsZero() || !run.Equal(c.run) {
+		return fmt.Errorf("the run of %s starts, and it may not", run)
+	}
+	return nil
+}
+
+// checkStart: a plan creates the Job of the run that is due, and nothing else.
+func (c ticks) checkStart(result workloads.Result) error {
+	var created, want []string
+	for _, obj := range createdBy[plan.Object](result) {
+		created = append(created, obj.GetName())
+	}
+	if c.startsNow() {
+		want = []string{jobOf(c.run)}
+	}
+	if !slices.Equal(created, want) {
+		return fmt.Errorf("the plan creates %q, not %q", created, want)
+	}
+	return nil
+}
+
+// checkHistory: a plan deletes as many finished Jobs as the history has too many.
+func (c ticks) checkHistory(deleted map[types.UID]bool) error {
+	for how, surplus := range c.surplus() {
+		gone := len(generic.Filter(c.finished[how], func(uid types.UID) bool { return deleted[uid] }))
+		if (gone > surplus || gone < surplus-c.traces[how]) && c.cronJob.DeletionTimestamp == nil {
+			return fmt.Errorf("%d Jobs that are %s are deleted, not %d", gone, how, surplus)
+		}
+	}
+	return nil
+}
+
+// runsOnce: no run starts twice, and lastScheduleTime never goes back.
+func runsOnce(before, after Snapshot) error {
+	for _, j := range newJobs(before, after) {
+		if _, err := before.Server.Get(plan.RefTo(recordOf(j))); err == nil {
+			return fmt.Errorf("the run of %s starts a second time", runOf(j))
+		}
+	}
+	was, is := before.Workload.(*batchv1.CronJob).Status.LastScheduleTime, after.Workload.(*batchv1.CronJob).Status.LastScheduleTime
+	if was != nil && (is == nil || is.Before(was)) {
+		return fmt.Errorf("lastScheduleTime goes back from %s to %s", was, is)
+	}
+	return nil
+}
+
+func (c ticks) compareStatus(status batchv1.CronJobStatus) error {
+	var listed []types.UID
+	for _, ref := range status.Active {
+		listed = append(listed, ref.UID)
+	}
+	slices.Sort(listed)
+	slices.Sort(c.active)
+	if !slices.Equal(listed, c.active) || !status.LastScheduleTime.Equal(c.lastRun) || !status.LastSuccessfulTime.Equal(c.lastSuccess) {
+		return fmt.Errorf("the status is %s, but %v are active, the last run was at %s, and the last success at %s",
+			compact(status), c.active, c.lastRun, c.lastSuccess)
+	}
+	return nil
+}
+
+// cronJobReports: the Job of a run has the time of the run in the zone of the CronJob. If more than
+// 100 runs within the deadline were missed, a warning says so.
+func cronJobReports(s Snapshot, result workloads.Result) error {
+	c := s.Workload.(*batchv1.CronJob)
+	zone, _ := time.LoadLocation(cronjob.TimeZone(c))
+	for _, j := range createdBy[*batchv1.Job](result) {
+		got, want := j.Annotations[batchv1.CronJobScheduledTimestampAnnotation], runOf(j).In(zone).Format(time.RFC3339)
+		if got != want {
+			return fmt.Errorf("the Job says that its run is at %s, not %s", got, want)
+		}
+		if c.Spec.Schedule != everyMinute || c.Status.LastScheduleTime == nil {
+			continue
+		}
+		missed := int64(runOf(j).Sub(c.Status.LastScheduleTime.Truncate(time.Minute)) / time.Minute)
+		if deadline := c.Spec.StartingDeadlineSeconds; deadline != nil {
+			missed = min(missed, *deadline/60+1)
+		}
+		warns := slices.ContainsFunc(result.Events, func(e plan.Event) bool { return e.Reason == "TooManyMissedTimes" })
+		if warns != (missed > 100) {
+			return fmt.Errorf("%d runs were due, and the plan warns of too many: %t", missed, warns)
+		}
+	}
+	return nil
+}
+
+// cronJobOrder: of the Jobs that ended in the same way, the history loses those that started first.
+func cronJobOrder(s Snapshot, result workloads.Result) error {
+	count, deleted := countTicks(s), deletedBy(result, "Job")
+	jobs := All[*batchv1.Job](s)
+	for _, victim := range jobs {
+		for _, survivor := range jobs {
+			areRivals := deleted[victim.UID] && !deleted[survivor.UID] &&
+				slices.Contains(count.finished[ending(victim)], survivor.UID)
+			if areRivals && survivor.Status.StartTime.Before(victim.Status.StartTime) {
+				return fmt.Errorf("%s is deleted before %s, which started earlier", victim.Name, survivor.Name)
+			}
+		}
+	}
+	return nil
+}
+
+// cronJobGoal: no run is due, the history is within its limits, and the status reports the Jobs.
+func cronJobGoal(s Snapshot) error {
+	count := countTicks(s)
+	switch {
+	case count.cronJob.DeletionTimestamp != nil:
+		return errors.New("the CronJob is being deleted")
+	case !count.run.IsZero():
+		return fmt.Errorf("the run of %s is due", count.run)
+	}
+	for how, surplus := range count.surplus() {
+		if surplus > count.traces[how] {
+			return fmt.Errorf("the history has %d Jobs too many that are %s", surplus, how)
+		}
+	}
+	return count.compareStatus(count.cronJob.Status)
+}

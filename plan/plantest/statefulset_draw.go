@@ -1,0 +1,261 @@
+package plantest
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	_ "time/tzdata"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/internal/planner/revisions"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/statefulset"
+)
+
+// drawStatefulSet draws a StatefulSet, its revisions, and up to six pods, claims and volumes.
+func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snapshot {
+	policy := statefulset.Policy{
+		Burst:                Pick(t, "burst", 0, 0, 1, 2),
+		IgnoreMaxUnavailable: Rarely(t, "maxUnavailable ignored", 4),
+		ReplaceBrokenPods:    Rarely(t, "broken pods replaced", 4),
+		BindClaims:           Rarely(t, "claims bound", 3),
+	}
+	sts := &appsv1.StatefulSet{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSet"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "web", UID: "uid-of-web", Generation: 3},
+		Spec: appsv1.StatefulSetSpec{
+			Replicas:             Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(4)), new(int32(1)), new(int32(0)), nil),
+			MinReadySeconds:      Pick[int32](t, "minReadySeconds", 0, 0, 5, 10),
+			PodManagementPolicy:  management,
+			Selector:             selectApp("web"),
+			Template:             webTemplate(),
+			RevisionHistoryLimit: Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1)), new(int32(-1))),
+		},
+	}
+	if Rarely(t, "own kind", 6) {
+		sts.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Database"}
+	}
+	if Rarely(t, "start", 4) {
+		sts.Spec.Ordinals = &appsv1.StatefulSetOrdinals{Start: 1}
+	}
+	for _, name := range []string{"data", "log"}[:Pick(t, "claim templates", 0, 1, 1, 2)] {
+		sts.Spec.VolumeClaimTemplates = append(sts.Spec.VolumeClaimTemplates, claimTemplate(name))
+	}
+	if rapid.Bool().Draw(t, "retention policy") {
+		const retain, remove = appsv1.RetainPersistentVolumeClaimRetentionPolicyType, appsv1.DeletePersistentVolumeClaimRetentionPolicyType
+		sts.Spec.PersistentVolumeClaimRetentionPolicy = &appsv1.StatefulSetPersistentVolumeClaimRetentionPolicy{
+			WhenDeleted: Pick(t, "whenDeleted", "", retain, remove), WhenScaled: Pick(t, "whenScaled", "", retain, remove),
+		}
+	}
+	switch strategy := &sts.Spec.UpdateStrategy; Pick(t, "strategy", "", "", "rolling", "rolling", "only the type", "OnDelete", "Recreate") {
+	case "rolling":
+		strategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{
+			Partition:      Pick(t, "partition", nil, new(int32(1)), new(int32(5))),
+			MaxUnavailable: Pick(t, "maxUnavailable", nil, new(intstr.FromInt32(2)), new(intstr.FromString("50%"))),
+		}
+	case "only the type":
+		strategy.Type = appsv1.RollingUpdateStatefulSetStrategyType
+	case "OnDelete":
+		strategy.Type = appsv1.OnDeleteStatefulSetStrategyType
+	case "Recreate":
+		strategy.Type = "Recreate"
+	}
+	if Rarely(t, "deleted", 10) {
+		sts.DeletionTimestamp, sts.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
+	}
+
+	owner := *metav1.NewControllerRef(sts, sts.GroupVersionKind())
+	others := drawRevisions(t, sts, owner)
+	names := []string{"web-none"}
+	for _, revision := range others {
+		names = append(names, revision.GetName())
+	}
+	if rapid.Bool().Draw(t, "status") {
+		sts.Status = appsv1.StatefulSetStatus{
+			ObservedGeneration: Pick[int64](t, "status.observedGeneration", 3, 2, 0),
+			Replicas:           rapid.Int32Range(0, 4).Draw(t, "status.replicas"),
+			CurrentRevision:    Pick(t, "status.currentRevision", names...),
+			UpdateRevision:     Pick(t, "status.updateRevision", names...),
+			CollisionCount:     Pick(t, "status.collisionCount", nil, new(int32(0)), new(int32(1))),
+		}
+	}
+	isCalm := rapid.Bool().Draw(t, "calm") // or else it hardly ever comes to an update
+	pods := DrawPods(t, 6, owner, sts.Spec.Template, func(t *rapid.T, i int, pod *corev1.Pod) {
+		if isCalm {
+			pod.ObjectMeta = metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID,
+				Labels: maps.Clone(sts.Spec.Template.Labels), OwnerReferences: []metav1.OwnerReference{owner}}
+			pod.Spec.NodeName = "node-1"
+			start(pod, "node-1", Epoch.Add(-time.Hour))
+		}
+		if Rarely(t, "odd name", 20) {
+			pod.Name = Pick(t, "name", fmt.Sprintf("web-0%d", i), fmt.Sprintf("web-x%d", i), fmt.Sprintf("web-%d", math.MaxInt32+1+i))
+		}
+		pod.Status.Phase = cmp.Or(pod.Status.Phase, corev1.PodPending) // without it, Kubernetes takes the pod for missing
+		for _, template := range sts.Spec.VolumeClaimTemplates {
+			claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: template.Name + "-" + pod.Name}
+			pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: template.Name, VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
+		}
+		if pod.Labels != nil {
+			pod.Labels[appsv1.StatefulSetRevisionLabel] = Pick(t, "revision", names...)
+			if !Rarely(t, "lost label", 10) {
+				pod.Labels[appsv1.StatefulSetPodNameLabel], pod.Labels[appsv1.PodIndexLabel] = pod.Name, strconv.Itoa(i)
+			}
+		}
+	})
+	for _, pod := range pods {
+		others = append(others, pod)
+	}
+	others = append(others, drawClaims(t, sts, owner, pods)...)
+	for i := range rapid.IntRange(0, 3).Draw(t, "volumes") {
+		volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("pv-%d", i), UID: types.UID(fmt.Sprintf("uid-of-pv-%d", i))}}
+		volume.Spec.Capacity = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(Pick(t, "capacity", "1Gi", "2Gi", "500Mi"))}
+		volume.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+		volume.Spec.NFS = &corev1.NFSVolumeSource{Server: "nfs", Path: Pick(t, "path", "/a", "/b", "/c")}
+		others = append(others, volume)
+	}
+	return NewSnapshot(policy, sts, others...)
+}
+
+// drawRevisions draws revisions of some images. A revision is named after its image.
+func drawRevisions(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference) []plan.Object {
+	var drawn []plan.Object
+	for _, image := range []string{"web:1", "web:2", "web:3"} {
+		if Rarely(t, "no revision", 3) {
+			continue
+		}
+		template := sts.Spec.Template.DeepCopy()
+		template.Spec.Containers[0].Image = image
+		data, err := revisions.Data(template)
+		if err != nil {
+			t.Fatal(err)
+		}
+		revision := &appsv1.ControllerRevision{
+			ObjectMeta: DrawMetadata(t, "web-of-"+strings.TrimPrefix(image, "web:"), owner, template.Labels),
+			Data:       runtime.RawExtension{Raw: data},
+			Revision:   rapid.Int64Range(1, 4).Draw(t, "number"),
+		}
+		drawn = append(drawn, revision)
+	}
+	return drawn
+}
+
+func drawClaims(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference, pods []*corev1.Pod) []plan.Object {
+	var claims []plan.Object
+	for _, template := range sts.Spec.VolumeClaimTemplates {
+		for ordinal := range 6 {
+			if Rarely(t, "no claim", 3) {
+				continue
+			}
+			pod := fmt.Sprintf("web-%d", ordinal)
+			name := template.Name + "-" + pod
+			claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: sts.Namespace, Name: name,
+				UID: types.UID("uid-of-" + name)}, Spec: *template.Spec.DeepCopy()}
+			podUID := types.UID("uid-of-a-former-pod")
+			switch Pick(t, "owner of the claim", "nobody", "nobody", "nobody", "the StatefulSet", "its pod", "a former pod", "another") {
+			case "the StatefulSet":
+				claim.OwnerReferences = []metav1.OwnerReference{owner}
+			case "its pod":
+				if at := slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == pod }); at >= 0 {
+					podUID = pods[at].UID
+				}
+				fallthrough
+			case "a former pod":
+				claim.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Pod", Name: pod, UID: podUID, Controller: new(true)}}
+			case "another":
+				claim.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: "other",
+					UID: "uid-of-other", Controller: new(true)}}
+			}
+			if Rarely(t, "claim deleted", 8) {
+				claim.DeletionTimestamp, claim.Finalizers = new(Past(t, "claim deleted at")), []string{"kubernetes.io/pvc-protection"}
+			}
+			claims = append(claims, claim)
+		}
+	}
+	return claims
+}
+
+// drawStatefulSetUpdate draws pods of two revisions, most of them old and available. Some are
+// leaders, and some are held.
+func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
+	sts := at.Workload.(*appsv1.StatefulSet)
+	sts.Spec.Replicas = new(Pick[int32](t, "replicas", 3, 4, 2))
+	isRecreated := Rarely(t, "Recreate", 6)
+	if isRecreated {
+		sts.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{Type: "Recreate"}
+	} else if rapid.Bool().Draw(t, "rolling") {
+		sts.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{RollingUpdate: &appsv1.RollingUpdateStatefulSetStrategy{
+			Partition:      Pick(t, "partition", nil, nil, new(int32(1))),
+			MaxUnavailable: new(intstr.FromInt32(Pick[int32](t, "maxUnavailable", 2, 1, 3))),
+		}}
+	}
+	sts.Status = appsv1.StatefulSetStatus{CurrentRevision: "web-old", UpdateRevision: "web-new"}
+	policy, _ := at.Policy.(statefulset.Policy)
+	policy.UpdateLast, policy.Hold = Pick(t, "updateLast", "", "role=leader"), Pick(t, "hold", "", "", "role=backup")
+	policy.ReplaceBrokenPods = rapid.Bool().Draw(t, "broken pods replaced")
+	templates := map[string]corev1.PodTemplateSpec{"web-new": sts.Spec.Template, "web-old": *sts.Spec.Template.DeepCopy()}
+	templates["web-old"].Spec.Containers[0].Image = "web:0"
+	others := []plan.Object{
+		revisionOf(t, "web-old", sts, templates["web-old"], 1),
+		revisionOf(t, "web-new", sts, templates["web-new"], 2),
+	}
+	count := countStatefulSetPods(NewSnapshot(nil, sts))
+	isHealthy := rapid.Bool().Draw(t, "all in range are available")
+	for ordinal := range count.end + Pick(t, "surplus", 0, 0, 0, 1, 2) {
+		const missing podState = "missing"
+		state := available
+		if !isHealthy || !count.inRange(ordinal) {
+			state = Pick(t, "state", available, available, notReady, missing, justReady, pending, terminating, failed)
+		}
+		if isRecreated && rapid.Bool().Draw(t, "gone") {
+			state = missing
+		}
+		name, revision := fmt.Sprintf("web-%d", ordinal), Pick(t, "revision", "web-old", "web-old", "web-new")
+		pod := podIn(state, name, "node-1", sts, templates[revision])
+		maps.Copy(pod.Labels, map[string]string{
+			appsv1.StatefulSetRevisionLabel: revision, appsv1.StatefulSetPodNameLabel: name,
+			appsv1.PodIndexLabel: strconv.Itoa(ordinal), "role": Pick(t, "role", "follower", "follower", "leader", "backup"),
+		})
+		for _, template := range sts.Spec.VolumeClaimTemplates {
+			claim := template.DeepCopy()
+			claim.ObjectMeta = metav1.ObjectMeta{Namespace: sts.Namespace, Name: template.Name + "-" + name}
+			if Rarely(t, "the pod owns its claim", 4) { // as after a scale-down that was taken back
+				claim.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(pod, corev1.SchemeGroupVersion.WithKind("Pod"))}
+			}
+			var source corev1.VolumeSource
+			source.PersistentVolumeClaim = &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim.Name}
+			pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: template.Name, VolumeSource: source})
+			if isHealthy || !Rarely(t, "no claim", 3) {
+				others = append(others, claim)
+			}
+		}
+		if state != missing && ordinal >= count.start {
+			others = append(others, pod)
+		}
+	}
+	return NewSnapshot(policy, sts, others...)
+}
+
+// revisionOf returns the revision of a template.
+func revisionOf(
+	t *rapid.T, name string, owner plan.Object, template corev1.PodTemplateSpec, number int64,
+) *appsv1.ControllerRevision {
+	data, err := revisions.Data(&template)
+	if err != nil {
+		t.Fatal(err)
+	}
+	meta := ownedMeta(name, owner, template.Labels)
+	return &appsv1.ControllerRevision{ObjectMeta: meta, Data: runtime.RawExtension{Raw: data}, Revision: number}
+}

@@ -1,0 +1,230 @@
+package statefulset_test
+
+import (
+	"testing"
+	_ "time/tzdata"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+var world = plannertest.NewWorld(
+	plannertest.Troubled(plannertest.Subjects["StatefulSet"]),
+	plannertest.Troubled(plannertest.Subjects["StatefulSet in Parallel"]),
+	troubledPolicies(),
+)
+
+// An update deletes an available pod only if at most maxUnavailable replicas are then unavailable.
+//
+// Exception: The strategy Recreate deletes all old pods at once.
+//
+// Exception: A percentage that is less than one pod counts as one pod.
+//
+// See checkMaxUnavailable in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeMaxUnavailable(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "replaces all pods at once",
+		Mistake: plannertest.Misreading(func(sts *appsv1.StatefulSet) {
+			if sts.Spec.UpdateStrategy.Type == "" {
+				rollingUpdate(sts).MaxUnavailable = new(intstr.FromString("100%"))
+			}
+		}),
+	})
+}
+
+// With OrderedReady, a pod is created only when all lower ordinals are available, and deleted only
+// when all replicas are available and no higher surplus pod exists.
+//
+// Exception: A finished pod is replaced as soon as all lower ordinals are available.
+//
+// Exception: The policy replaceBrokenPods deletes the unavailable pod that blocks an update.
+//
+// Exception: The strategy Recreate deletes all old pods at once.
+//
+// See checkOrderedReady in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeOrderedReady(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "does not wait for the pods before",
+		Mistake: plannertest.Misreading(func(sts *appsv1.StatefulSet) {
+			sts.Spec.PodManagementPolicy = appsv1.ParallelPodManagement
+		}),
+	})
+}
+
+// A rolling update replaces available pods from the highest ordinal down.
+//
+// Exception: The update skips held pods, and the pods that updateLast selects come last.
+//
+// Exception: With Parallel, a pod whose claim must first get another owner does not delay lower
+// ordinals.
+//
+// See checkDescending in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeUpdateOrder(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "replaces the lowest pod first",
+		Mistake: plannertest.Spoil(func(_ plan.Object, observed workloads.Observed, r *workloads.Result) {
+			for i, a := range r.Actions {
+				if d, deletes := a.(plan.Delete); deletes && d.Object.Kind == "Pod" {
+					d.Object = plan.RefTo(observed.List("Pod")[0])
+					r.Actions[i] = d
+				}
+			}
+		}),
+	})
+}
+
+// An update deletes no pod that is below the partition or already updated, and no pod at all with
+// OnDelete.
+//
+// Exception: A finished pod is always replaced.
+//
+// See checkPartition in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteePartition(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "ignores the partition",
+		Mistake: plannertest.Misreading(func(sts *appsv1.StatefulSet) { rollingUpdate(sts).Partition = nil }),
+	})
+}
+
+// With the strategy Recreate, no pod is created while an old pod exists.
+//
+// Exception: While an old pod is held, a missing pod is created with the revision of the held pod.
+//
+// See checkRecreate in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeRecreate(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "creates new pods while old pods run",
+		Mistake: plannertest.Misreading(func(sts *appsv1.StatefulSet) {
+			if sts.Spec.UpdateStrategy.Type == "Recreate" {
+				sts.Spec.UpdateStrategy.Type = ""
+			}
+		}),
+	})
+}
+
+// A pod is created only when its ControllerRevision and all its claims exist, and no claim is about
+// to be deleted.
+//
+// See mayCreate in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeClaimsFirst(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "creates a pod together with its claims",
+		Mistake: twoPlansInOne,
+	})
+}
+
+// No plan causes the deletion of a claim, unless persistentVolumeClaimRetentionPolicy says Delete.
+//
+// Exception: After a canceled scale-down with whenScaled: Delete, a pod may own its claims until
+// the next plan. If somebody else deletes the pod in that time, the claims are deleted, too.
+//
+// See checkClaims and checkClaimsOfDeletedPods in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeClaimsStay(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "does not see whose the claims are",
+		Mistake: plannertest.Observing(func(obj, _ plan.Object) {
+			if _, isClaim := obj.(*corev1.PersistentVolumeClaim); isClaim {
+				obj.SetOwnerReferences(nil)
+			}
+		}),
+	})
+}
+
+// A pod that the policy hold selects is deleted neither for an update nor for a scale-down.
+//
+// Exception: A finished pod is replaced, unless it is surplus.
+//
+// See checkHold in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeHold(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "deletes a held pod",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+			if pod.Labels["role"] == "backup" {
+				delete(pod.Labels, "role")
+			}
+		}),
+	})
+}
+
+// A ready pod that the policy updateLast selects is updated only when all other pods are updated
+// and available.
+//
+// Exception: Pods below the partition need not be updated.
+//
+// Exception: A scale-down and the strategy Recreate ignore updateLast.
+//
+// See checkLeaders in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeUpdateLast(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "does not update the leader last",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+			if pod.Labels["role"] == "leader" {
+				delete(pod.Labels, "role")
+			}
+		}),
+	})
+}
+
+// One plan creates and deletes all pods whose turn has come, up to the burst.
+//
+// Exception: The pace is not checked while the plan records a revision or updates a pod or a claim,
+// while a foreign pod has a needed name, or while the StatefulSet is being deleted.
+//
+// Exception: A new pod may wait if its claim has an owner or is being deleted.
+//
+// Exception: With Parallel and ignoreMaxUnavailable, a pod may wait for a higher unavailable pod.
+//
+// Exception: The policy replaceBrokenPods may wait if more than maxUnavailable pods are
+// unavailable.
+//
+// See checkPace in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteePace(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "deletes no pod",
+		Mistake: plannertest.Silently(func(a plan.Action) bool { _, deletes := a.(plan.Delete); return deletes }),
+	})
+}
+
+// The status has the exact numbers of existing, ready and available pods.
+//
+// Exception: A pod whose ordinal does not fit in 32 bits is ignored, as in Kubernetes.
+//
+// See compareStatus in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeStatus(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "reports the status of the last plan",
+		Mistake: plannertest.Spoil(func(w plan.Object, _ workloads.Observed, r *workloads.Result) {
+			r.Status = w.(*appsv1.StatefulSet).Status
+		}),
+	})
+}
+
+// After the last fault or edit, each replica is available and, from the partition up, updated, or
+// the plan says what it waits for.
+//
+// Exception: A held pod, a pod that never becomes ready, and OnDelete can stop an update or a
+// scale-down.
+//
+// Exception: With the policy hold, a pod that changes faster than the cache follows is never
+// deleted, because each deletion meets a conflict.
+//
+// See statefulSetGoal in ../plan/plantest/statefulset_guarantees.go.
+func TestGuaranteeConverges(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "never creates, and does not say so",
+		Mistake: plannertest.Silently(func(a plan.Action) bool {
+			_, creates := a.(plan.Create)
+			return creates
+		}),
+	})
+}
+
+// A write that was refused is tried again, even while the API server keeps refusing other objects.
+func TestGuaranteeRefusalsExpire(t *testing.T) {
+	plannertest.Run(t, plannertest.CheckRefusalsExpire, "StatefulSet", "StatefulSet in Parallel")
+}
