@@ -2,26 +2,21 @@ package controllers
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"reflect"
 	"strings"
 
 	"github.com/go-logr/logr"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
-	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/record"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -167,6 +162,9 @@ func (r *reconciler) start(mgr ctrl.Manager, clients kubernetes.Interface, worke
 	if r.events, err = newRecorder(mgr, clients, kind+"-controller"); err != nil {
 		return err
 	}
+	if r.reporter, err = newReporter(mgr, clients, kind+"-controller"); err != nil {
+		return err
+	}
 	started, err := controller.New(r.name, mgr, controller.Options{
 		Reconciler:              r,
 		MaxConcurrentReconciles: cmp.Or(workers, 5),
@@ -193,18 +191,4 @@ func (r *reconciler) start(mgr ctrl.Manager, clients kubernetes.Interface, worke
 		}
 	}
 	return nil
-}
-
-// newRecorder returns the recorder that the controllers of Kubernetes use. It limits the events
-// about one object. The recorder of the manager would merge the events about several pods into one
-// event.
-func newRecorder(mgr ctrl.Manager, clients kubernetes.Interface, component string) (record.EventRecorder, error) {
-	broadcaster := record.NewBroadcaster()
-	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: clients.CoreV1().Events("")})
-	stop := func(ctx context.Context) error {
-		<-ctx.Done()
-		broadcaster.Shutdown()
-		return nil
-	}
-	return broadcaster.NewRecorder(mgr.GetScheme(), corev1.EventSource{Component: component}), mgr.Add(manager.RunnableFunc(stop))
 }

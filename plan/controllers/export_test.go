@@ -25,6 +25,7 @@ func (c Controller[T]) WithClient(cached client.Client, live client.Reader, obje
 	}
 	r := c.newReconciler(clients{cached: cached, live: live}, kind)
 	r.events = &record.FakeRecorder{} // records nothing
+	r.reporter = &reporter{}
 	newCache := func(kind schema.GroupVersionKind) *cache {
 		indexers := toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc, byRelation: indexByRelation}
 		stores := map[string]toolscache.Indexer{"": toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers)}

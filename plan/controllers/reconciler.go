@@ -39,6 +39,7 @@ type reconciler struct {
 	client   client.Client
 	live     client.Reader
 	events   record.EventRecorder
+	reporter *reporter
 	logger   logr.Logger
 	rival    rival
 	retries  *retries
@@ -57,7 +58,6 @@ type state struct {
 	host.Workload
 	uid         types.UID
 	isPostponed bool                 // the last plan left the status to the next one
-	invalid     string               // what was last recorded about an invalid object
 	planned     map[string]time.Time // by a dry run: see compare
 }
 
@@ -98,13 +98,15 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	case errors.Is(err, errUnsure):
 		return ctrl.Result{RequeueAfter: r.lookAgain()}, nil
 	case isInvalid: // there is nothing to do until something changes
-		state.report(server, err)
+		r.reporter.report(ctx, server.obj, plan.Warning("Invalid", "%s", err))
 		return ctrl.Result{}, nil
 	case err != nil: // the cache hides an object, so no event will say when that object is gone
-		state.report(server, err)
+		r.reporter.report(ctx, server.obj, plan.Warning("Invalid", "%s", err))
 		return r.retries.fail(request, err, time.Now().Add(lookForHidden))
 	}
-	state.invalid = ""
+	if round.Planned {
+		r.reporter.report(ctx, server.obj)
+	}
 	next := r.nextPlan(round, server.hasChanged)
 	if server.refusal != nil {
 		return r.retries.fail(request, server.refusal, next)
@@ -119,14 +121,6 @@ const lookForHidden = 10 * time.Second
 // cleanup would take them for deleted.
 func (r *reconciler) lacksOwners(obj plan.Object) bool {
 	return r.cleansUp() && r.caches.observed[0].store(obj.GetNamespace()) == nil
-}
-
-// report records why an object cannot be planned, unless the last event says the same.
-func (s *state) report(server *server, err error) {
-	if s.invalid != err.Error() {
-		server.Record(plan.Warning("Invalid", "%s", err))
-	}
-	s.invalid = err.Error()
 }
 
 // nextPlan returns when to plan again, even if nothing changes. A zero time means never.
@@ -292,4 +286,5 @@ func (r *reconciler) forget(name types.NamespacedName) {
 	defer r.mu.Unlock()
 	delete(r.states, name)
 	r.suspects.take(name)
+	r.reporter.forget(name)
 }

@@ -1,0 +1,61 @@
+package controllers
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/go-logr/logr/funcr"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/record"
+
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+func TestReporter(t *testing.T) {
+	recorder := record.NewFakeRecorder(100)
+	r, obj, logged := &reporter{recorder: recorder}, &corev1.Pod{}, 0
+	ctx := logr.NewContext(t.Context(), funcr.New(func(_, _ string) { logged++ }, funcr.Options{}))
+	expect := func(step string, want ...string) {
+		t.Helper()
+		var got []string
+		for len(recorder.Events) > 0 {
+			got = append(got, <-recorder.Events)
+		}
+		if !slices.Equal(got, want) || logged != len(want) {
+			t.Errorf("%s: recorded %q and logged %d lines, want %q", step, got, logged, want)
+		}
+		logged = 0
+	}
+	invalid, held := plan.Warning("Invalid", "typo"), plan.Normal("PodHeld", "db-0")
+
+	r.report(ctx, obj, invalid, invalid)
+	expect("a state begins", "Warning Invalid typo")
+	r.report(ctx, obj, invalid, held)
+	expect("a second state begins", "Normal PodHeld db-0")
+	r.report(ctx, obj, held)
+	r.repeat(time.Now())
+	expect("the first state ends")
+	for _, later := range []time.Duration{time.Minute, 24 * time.Hour, 24*time.Hour + 10*time.Minute} {
+		r.repeat(time.Now().Add(later))
+		expect("after "+later.String(), "Normal PodHeld db-0")
+	}
+
+	recreated := &corev1.Pod{}
+	recreated.UID = "new"
+	r.report(ctx, recreated, held)
+	expect("another object has the name", "Normal PodHeld db-0")
+	r.report(ctx, recreated)
+	r.repeat(time.Now().Add(48 * time.Hour))
+	expect("all states have ended")
+
+	var many []plan.Event
+	for i := range 50 {
+		many = append(many, plan.Normal("PodHeld", "db-%d", i))
+	}
+	r.report(ctx, obj, append(many, invalid)...)
+	if got, want := len(recorder.Events), maxEventsPerReason+1; got != want {
+		t.Errorf("50 held pods and an invalid spec gave %d events, want %d", got, want)
+	}
+}
