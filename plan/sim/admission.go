@@ -1,6 +1,8 @@
 package sim
 
 import (
+	_ "time/tzdata"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -9,6 +11,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
 
@@ -52,12 +55,17 @@ func (c *Cluster) admit(obj, before plan.Object) (plan.Object, error) {
 	return nil, forbidden(err)
 }
 
-// update replaces an object, if the admission plugins allow it. An invalid update is refused as
-// invalid first.
+// update replaces an object, if the admission plugins allow it.
 func (c *Cluster) update(obj plan.Object) (plan.Object, error) {
+	return c.admitUpdate(plan.RefTo(obj), func(server *apiserver.Server) (plan.Object, error) { return server.Update(obj) })
+}
+
+// admitUpdate tries an update on a copy of the API server, and keeps the result if the admission
+// plugins allow it. So an invalid update is refused as invalid first.
+func (c *Cluster) admitUpdate(ref plan.Ref, update func(*apiserver.Server) (plan.Object, error)) (plan.Object, error) {
 	server := c.server
-	before, _ := server.Get(plan.RefTo(obj))
-	after, err := server.Update(obj)
+	before, _ := server.Get(ref)
+	after, err := update(&server)
 	if err == nil {
 		_, err = c.admit(after, before)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -148,7 +149,13 @@ func (c *Cluster) send(by string, action plan.Action) (plan.Object, error) {
 		}
 		action = plan.Create{Object: obj}
 	}
-	return c.write(by, verbOf(action), action.Target(), func() (plan.Object, error) { return c.server.Send(c.now, action) })
+	request := func(server *apiserver.Server) (plan.Object, error) { return server.Send(c.now, action) }
+	return c.write(by, verbOf(action), action.Target(), func() (plan.Object, error) {
+		if _, updates := action.(plan.Update); updates {
+			return c.admitUpdate(action.Target(), request)
+		}
+		return request(&c.server)
+	})
 }
 
 func verbOf(action plan.Action) string {
