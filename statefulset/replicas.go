@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -45,8 +46,8 @@ func createMissing(set statefulSet, found observedPods, history revisionHistory,
 			steps = append(steps, claims)
 		}
 	}
-	enough := set.burst + len(undone) // steps that were refused come last, and must not use up the burst
-	for ordinal := from; ordinal < until && len(steps) < enough; ordinal++ {
+	// Steps that were refused come last, and must not use up the burst.
+	for ordinal := from; ordinal < until && len(steps)-len(undone) < set.burst; ordinal++ {
 		if _, exists := slices.BinarySearchFunc(found.replicas, ordinal, compareOrdinal); exists {
 			continue
 		}
