@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -152,7 +153,10 @@ func retainClaims(set statefulSet, found observedPods, due []podToDelete) plan.R
 		if set.policy.Hold != "" && !isDue[pod.Pod] && pod.DeletionTimestamp == nil {
 			pod.keepsClaims = true
 		}
-		if takesClaimsAlong(set, pod) && scaleDownWaits {
+		// A leader drops its label while it shuts down, so a terminating pod may have been held. If
+		// the planner has deleted the pod, the pod owns its claims already.
+		mayHaveBeenHeld := set.policy.Hold != "" && pod.DeletionTimestamp != nil
+		if takesClaimsAlong(set, pod) && (scaleDownWaits || mayHaveBeenHeld) {
 			continue
 		}
 		for _, claim := range claimsOf(set, found, pod.Name) {

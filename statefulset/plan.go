@@ -2,6 +2,7 @@ package statefulset
 
 import (
 	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -92,7 +93,7 @@ type Policy struct {
 	//     resourceVersion as a precondition.
 	//   - A hold does not prevent an eviction, or the deletion of the StatefulSet. If a held
 	//     surplus pod is evicted or otherwise deleted, its claims stay, even with whenScaled:
-	//     Delete.
+	//     Delete, and even if the pod loses its label while it terminates.
 	//   - A surplus pod owns its claims only when its turn has come: one plan gives it the claims,
 	//     and the next plan deletes it. With Parallel, that is the turn of all surplus pods. If
 	//     the pod gets the label and is lost between these two plans, its claims are lost, too.
