@@ -10,12 +10,16 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/internal/simtest"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
@@ -228,3 +232,17 @@ func expect(t *testing.T, what string, got []string, want ...string) {
 }
 
 var denied = &metav1.Status{Reason: metav1.StatusReasonForbidden, Message: "denied by a webhook"}
+
+// simulate returns a simulated cluster at rest. Its StorageClass allows no expansion.
+func simulate(t *testing.T, kind workloads.Kind, sts *appsv1.StatefulSet) *sim.Cluster {
+	c := sim.New(sim.Options{Nodes: 3})
+	c.AddHost(kind)
+	simtest.Create(t, c, simtest.Class("disks", storagev1.VolumeBindingImmediate, true))
+	simtest.Create(t, c, &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: sts.Name}, Spec: sts.Spec})
+	simtest.Quiet(t, c)
+	return c
+}
+
+func updatedReplicas(t *testing.T, c *sim.Cluster) int {
+	return int(simtest.Get[*appsv1.StatefulSet](t, c, "web").Status.UpdatedReplicas)
+}

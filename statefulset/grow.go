@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -71,6 +72,10 @@ func sizeOf(claim *corev1.PersistentVolumeClaim) *resource.Quantity {
 	if capacity := claim.Status.Capacity.Storage(); !capacity.IsZero() {
 		return capacity
 	}
+	return requestOf(claim)
+}
+
+func requestOf(claim *corev1.PersistentVolumeClaim) *resource.Quantity {
 	return claim.Spec.Resources.Requests.Storage()
 }
 
@@ -85,7 +90,7 @@ func growClaim(set statefulSet, claim *corev1.PersistentVolumeClaim, ordinal int
 	if claim.Status.Phase != corev1.ClaimBound {
 		return waitFor(plan.WaitClaimBound, claim, "claim %s can grow to %s only when it is bound", claim.Name, size)
 	}
-	if claim.Spec.Resources.Requests.Storage().Cmp(*size) >= 0 {
+	if requestOf(claim).Cmp(*size) >= 0 {
 		return waitForResize(claim)
 	}
 	after := claim.DeepCopy()
@@ -122,7 +127,7 @@ func whyForeign(set statefulSet, claim *corev1.PersistentVolumeClaim, ordinal in
 // waitForResize returns a Wait that reports the progress of the storage driver in expanding a
 // claim.
 func waitForResize(claim *corev1.PersistentVolumeClaim) plan.Wait {
-	requested := claim.Spec.Resources.Requests.Storage()
+	requested := requestOf(claim)
 	blocker, detail := plan.WaitClaimResized, ""
 	switch claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage] {
 	case corev1.PersistentVolumeClaimControllerResizeInfeasible, corev1.PersistentVolumeClaimNodeResizeInfeasible:
@@ -143,10 +148,10 @@ var resizeConditions = []corev1.PersistentVolumeClaimConditionType{
 	corev1.PersistentVolumeClaimFileSystemResizePending,
 }
 
-// isGrowth reports whether an action expands a claim.
-func isGrowth(a plan.Action) bool {
+// isResize reports whether an action changes the size that a claim requests.
+func isResize(a plan.Action) bool {
 	update, _ := a.(plan.Update)
 	before, wasClaim := update.Before.(*corev1.PersistentVolumeClaim)
 	after, isClaim := update.After.(*corev1.PersistentVolumeClaim)
-	return wasClaim && isClaim && after.Spec.Resources.Requests.Storage().Cmp(*before.Spec.Resources.Requests.Storage()) > 0
+	return wasClaim && isClaim && !requestOf(after).Equal(*requestOf(before))
 }

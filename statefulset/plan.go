@@ -146,7 +146,7 @@ func Plan(statefulSet *appsv1.StatefulSet, observed Observed, policy Policy) (Re
 		recordRevision(history),
 		createPods(set, found, history, observed.Undone),
 		deletePods(set, found, due, observed.Undone),
-		repairLabels(set, found),
+		repairLabels(set, found, observed.Undone),
 		retainClaims(set, found, due),
 		bindClaims(set, found, observed.Volumes),
 		updateStatus(set, status),

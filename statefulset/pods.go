@@ -3,6 +3,7 @@ package statefulset
 import (
 	"slices"
 	"strconv"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -36,9 +37,10 @@ func setIdentity(pod *corev1.Pod, ordinal int) {
 
 // repairLabels restores the labels by which Services and users select a single pod. Finished pods
 // are skipped, because they will be replaced.
-func repairLabels(set statefulSet, found observedPods) plan.Result {
+func repairLabels(set statefulSet, found observedPods, undone []plan.Undone) plan.Result {
 	var updates []plan.Action
-	for _, pod := range found.replicas {
+	// The order of these refusals decides which pod the next plan tries to delete.
+	for _, pod := range refusedLast(found.replicas, undone) {
 		if pod.Labels[appsv1.StatefulSetPodNameLabel] == pod.Name || pods.IsFinished(pod.Pod) {
 			continue
 		}

@@ -3,10 +3,10 @@ package statefulset
 import (
 	"cmp"
 	"slices"
-	"strings"
 	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -109,7 +109,7 @@ func podsToDelete(set statefulSet, found observedPods, history revisionHistory, 
 // deletePods deletes the pods that are not held, unless a deletion would also delete a claim that
 // has to stay.
 func deletePods(set statefulSet, found observedPods, candidates []podToDelete, undone []plan.Undone) plan.Result {
-	candidates = plan.RetryLast(generic.Without(candidates, isHeld), undone, isAbout)
+	candidates = refusedLast(generic.Without(candidates, isHeld), undone)
 	var deletes []plan.Action
 	for _, pod := range candidates {
 		if pod.DeletionTimestamp == nil && claimsAllowDeletion(set, found, pod.member) && len(deletes) < set.burst {
@@ -130,13 +130,14 @@ func deletePod(set statefulSet, pod podToDelete, labelsProtect bool) plan.Delete
 	return deletion
 }
 
-// isAbout reports whether an action is about the pod or one of its claims. The expansion of a claim
-// does not count. A pod does not wait for an expansion, so a refused expansion must not change the
-// order of the pods.
-func isAbout(pod podToDelete, a plan.Action) bool {
-	target := a.Target()
-	return target.Kind == "Pod" && plan.Targets(pod, a) ||
-		target.Kind == "PersistentVolumeClaim" && strings.HasSuffix(target.Name, "-"+pod.Name) && !isGrowth(a)
+// refusedLast lets the pods take turns: first those without a refusal, then those with a refused
+// update, and then those with a refused deletion. An update is refused anew in each plan. By the
+// age of the refusals alone, its pod would stay behind a pod that can never be deleted.
+func refusedLast[P metav1.Object](list []P, undone []plan.Undone) []P {
+	return plan.RetryLast(plan.RetryLast(list, undone, plan.Targets), undone, func(pod P, a plan.Action) bool {
+		_, deletes := a.(plan.Delete)
+		return deletes && plan.Targets(pod, a)
+	})
 }
 
 // finishedPods returns the pods in range that will never run again. Each such pod is recreated,

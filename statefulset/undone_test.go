@@ -1,15 +1,23 @@
 package statefulset_test
 
 import (
+	"fmt"
 	"math"
 	"strings"
 	"testing"
+	"time"
+	_ "time/tzdata"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/internal/simtest"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
@@ -97,5 +105,57 @@ func TestPlanHasLimitedSize(t *testing.T) {
 	endless.Revisions = nil
 	if got := len(lines(endless.plan(t, statefulset.Policy{}).Actions)); got != 1 {
 		t.Errorf("%d actions without a revision", got)
+	}
+}
+
+// No claim accepts its new owner, and one pod cannot be deleted. The other pods are replaced.
+func TestRefusedClaimOwnersDelayNoPod(t *testing.T) {
+	refusing := func(policy statefulset.Policy) *sim.Cluster {
+		c := simulate(t, workloads.StatefulSet(policy), web(4, parallel, claims("data")).sts)
+		c.Fail(sim.Fault{Verb: "update", Kind: "PersistentVolumeClaim", Answer: apiserver.OverQuota})
+		c.Fail(sim.Fault{Verb: "delete", Name: "web-0", Answer: apiserver.OverQuota})
+		simtest.Edit(t, c, "web", retention(remove, retain))
+		return c
+	}
+	t.Run("outdated pods", func(t *testing.T) {
+		c := refusing(statefulset.Policy{})
+		simtest.Edit(t, c, "web", withImage("app:2"))
+		c.Advance(time.Hour)
+		if got := updatedReplicas(t, c); got != 3 {
+			t.Errorf("%d pods are updated, want 3", got)
+		}
+	})
+	t.Run("finished pods", func(t *testing.T) {
+		c := refusing(statefulset.Policy{Burst: 1})
+		for _, name := range []string{"web-0", "web-1"} {
+			if err := c.Evict("default", name, "the node is out of memory"); err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.Advance(time.Hour)
+		if phase := simtest.Get[*corev1.Pod](t, c, "web-1").Status.Phase; phase != corev1.PodRunning {
+			t.Errorf("web-1 is %s, want Running", phase)
+		}
+	})
+}
+
+// No pod accepts its lost label, and all pods but one cannot be deleted.
+func TestRefusedLabelsDelayNoPod(t *testing.T) {
+	const replicas = 4
+	for deletable := range replicas {
+		c := simulate(t, workloads.StatefulSet(statefulset.Policy{}), web(replicas, parallel).sts)
+		c.Fail(sim.Fault{Verb: "update", Kind: "Pod", Answer: apiserver.OverQuota})
+		for ordinal := range replicas {
+			name := fmt.Sprint("web-", ordinal)
+			simtest.Edit(t, c, name, func(pod *corev1.Pod) { delete(pod.Labels, appsv1.StatefulSetPodNameLabel) })
+			if ordinal != deletable {
+				c.Fail(sim.Fault{Verb: "delete", Name: name, Answer: apiserver.OverQuota})
+			}
+		}
+		simtest.Edit(t, c, "web", withImage("app:2"))
+		c.Advance(time.Hour)
+		if updatedReplicas(t, c) != 1 {
+			t.Errorf("web-%d is not updated", deletable)
+		}
 	}
 }

@@ -2,7 +2,9 @@ package statefulset
 
 import (
 	"slices"
+	"strings"
 	"time"
+	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -31,11 +33,7 @@ func podsToUpdate(set statefulSet, found observedPods, history revisionHistory, 
 			if set.policy.IgnoreMaxUnavailable {
 				candidates = belowNoUnavailablePod(set, found, candidates)
 			}
-			// Do not move a held pod to the end because of an earlier refusal. The plan does not
-			// delete that pod, and only names it in a Wait.
-			return plan.RetryLast(candidates, undone, func(pod podToDelete, a plan.Action) bool {
-				return !pod.held && isAbout(pod, a)
-			})
+			return inOrderOfRetries(set, found, candidates, undone)
 		}
 		for i, pod := range candidates {
 			if !claimsAllowDeletion(set, found, pod.member) {
@@ -45,6 +43,19 @@ func podsToUpdate(set statefulSet, found observedPods, history revisionHistory, 
 		return candidates
 	}
 	return next.due()
+}
+
+// inOrderOfRetries keeps a pod that the API server does not let go from using up maxUnavailable. A
+// refused claim counts only if the deletion of its pod has to wait for a claim.
+func inOrderOfRetries(set statefulSet, found observedPods, candidates []podToDelete, undone []plan.Undone) []podToDelete {
+	if slices.ContainsFunc(candidates, isHeld) {
+		return candidates // the plan only names one of these in a Wait, which a refusal must not change
+	}
+	return plan.RetryLast(refusedLast(candidates, undone), undone, func(pod podToDelete, a plan.Action) bool {
+		target := a.Target()
+		isItsClaim := target.Kind == "PersistentVolumeClaim" && strings.HasSuffix(target.Name, "-"+pod.Name)
+		return isItsClaim && !isResize(a) && !claimsAllowDeletion(set, found, pod.member)
+	})
 }
 
 // belowNoUnavailablePod drops the candidates below the highest ordinal that is not available.
