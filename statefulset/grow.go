@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -27,7 +28,7 @@ import (
 // template, so these claims have to be expanded, too. The claims that a scale-down has left behind
 // are expanded when their ordinal is used again.
 //
-//   - A claim never shrinks. It is left alone if its volume is large enough already.
+//   - A volume never shrinks. A claim is left alone if its volume is large enough already.
 //   - A claim grows only if it has the matchLabels of the selector, and no other workload owns it.
 //     The name is not enough: two StatefulSets can give their claims the same names. For any other
 //     claim that is too small, a Wait of the type [plan.WaitPerson] says what is in the way.
@@ -35,10 +36,13 @@ import (
 //   - After the Update, the Wait is [plan.WaitClaimResized] until status.capacity has the size. Some
 //     drivers need a restart of the pod for that: see [PodFacts].Restart. If the driver reports
 //     that the size is infeasible, the Wait is [plan.WaitPerson].
+//   - If you then pass a smaller size, the Update lowers the infeasible request. Kubernetes accepts
+//     that since 1.32, but only for a size above status.capacity.
 //
 // The API server refuses an Update if the StorageClass lacks allowVolumeExpansion, or if the size
 // exceeds a ResourceQuota or a LimitRange. No Update relies on another, so send all of them. Send
-// the resourceVersion, too, since somebody else may have asked for more in the meantime.
+// the resourceVersion, too, since somebody else may have asked for more in the meantime. After a
+// refusal, wait before you send the Updates again: each call returns all of them.
 //
 // The error lists the fields that are invalid.
 func GrowClaims(sts *appsv1.StatefulSet, claims []*corev1.PersistentVolumeClaim) (plan.Result, error) {
@@ -67,6 +71,18 @@ func growClaims(set statefulSet, claims map[string]*corev1.PersistentVolumeClaim
 	return result
 }
 
+// oneAfterRefusal leaves one expansion in the plan once the API server has refused any. The cause
+// is usually a StorageClass or a quota, which refuses all claims alike, and a rolling update makes
+// several plans for each pod. The claims take turns, so that a refused claim keeps no other small.
+func oneAfterRefusal(growth plan.Result, undone []plan.Undone) plan.Result {
+	if !slices.ContainsFunc(undone, func(u plan.Undone) bool { return u.Refusal != nil && isResize(u.Action) }) {
+		return growth
+	}
+	resizes, waits := generic.Filter(growth.Actions, isResize), generic.Without(growth.Actions, isResize)
+	resizes = plan.RetryLast(resizes, undone, func(a, refused plan.Action) bool { return a.Target() == refused.Target() })
+	return plan.Result{Actions: slices.Concat(resizes[:min(1, len(resizes))], waits)}
+}
+
 // sizeOf returns the size of the volume of a claim, or else the size that the claim requests.
 func sizeOf(claim *corev1.PersistentVolumeClaim) *resource.Quantity {
 	if capacity := claim.Status.Capacity.Storage(); !capacity.IsZero() {
@@ -90,7 +106,8 @@ func growClaim(set statefulSet, claim *corev1.PersistentVolumeClaim, ordinal int
 	if claim.Status.Phase != corev1.ClaimBound {
 		return waitFor(plan.WaitClaimBound, claim, "claim %s can grow to %s only when it is bound", claim.Name, size)
 	}
-	if requestOf(claim).Cmp(*size) >= 0 {
+	isCorrected := isInfeasible(claim) && requestOf(claim).Cmp(*size) > 0
+	if requestOf(claim).Cmp(*size) >= 0 && !isCorrected {
 		return waitForResize(claim)
 	}
 	after := claim.DeepCopy()
@@ -129,8 +146,7 @@ func whyForeign(set statefulSet, claim *corev1.PersistentVolumeClaim, ordinal in
 func waitForResize(claim *corev1.PersistentVolumeClaim) plan.Wait {
 	requested := requestOf(claim)
 	blocker, detail := plan.WaitClaimResized, ""
-	switch claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage] {
-	case corev1.PersistentVolumeClaimControllerResizeInfeasible, corev1.PersistentVolumeClaimNodeResizeInfeasible:
+	if isInfeasible(claim) {
 		blocker, detail = plan.WaitPerson, ", which its driver reports as infeasible"
 	}
 	for _, c := range claim.Status.Conditions {
@@ -140,6 +156,19 @@ func waitForResize(claim *corev1.PersistentVolumeClaim) plan.Wait {
 		}
 	}
 	return waitFor(blocker, claim, "claim %s has %s and requests %s%s", claim.Name, sizeOf(claim), requested, detail)
+}
+
+// isInfeasible reports whether the driver has given up on the size that a claim requests.
+func isInfeasible(claim *corev1.PersistentVolumeClaim) bool {
+	switch claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage] {
+	case corev1.PersistentVolumeClaimControllerResizeInfeasible:
+		// After a correction, the status is about the former size until the resizer tries again.
+		tried := claim.Status.AllocatedResources.Storage()
+		return tried.IsZero() || tried.Equal(*requestOf(claim))
+	case corev1.PersistentVolumeClaimNodeResizeInfeasible:
+		return true
+	}
+	return false
 }
 
 var resizeConditions = []corev1.PersistentVolumeClaimConditionType{

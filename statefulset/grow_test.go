@@ -5,16 +5,23 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/internal/simtest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host/local"
 	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
@@ -63,6 +70,15 @@ func TestGrowClaims(t *testing.T) {
 			}
 		}
 	}
+	infeasible := func(requested, tried string) claimEdit {
+		return func(claim *corev1.PersistentVolumeClaim) {
+			sized(requested, "1Gi")(claim)
+			claim.Status.AllocatedResources = storage(tried)
+			claim.Status.AllocatedResourceStatuses = map[corev1.ResourceName]corev1.ClaimResourceStatus{
+				"storage": corev1.PersistentVolumeClaimControllerResizeInfeasible,
+			}
+		}
+	}
 	rename := func(name string) claimEdit { return func(claim *corev1.PersistentVolumeClaim) { claim.Name = name } }
 	for name, tt := range map[string]struct {
 		edit claimEdit
@@ -92,6 +108,11 @@ func TestGrowClaims(t *testing.T) {
 
 		"an infeasible size": {reports("ControllerResizeInfeasible", "ControllerResizeError"),
 			"blocked: " + resizing + ", which its driver reports as infeasible: a message"},
+		"an infeasible size is corrected": {infeasible("2Ti", "2Ti"),
+			"update PersistentVolumeClaim data-web-1: spec.resources.requests.storage 2Ti -> 2Gi"},
+		"the driver has yet to see the correction": {infeasible("2Gi", "2Ti"), "wait: " + resizing},
+		"somebody else has corrected the size": {infeasible("3Gi", "2Ti"),
+			"wait: claim data-web-1 has 1Gi and requests 3Gi"},
 		"of another pod": {ownedByPod(2), foreign + "it belongs to another owner, Pod web-2"},
 		"of another StatefulSet": {ownedBy("apps/v1", "StatefulSet", "b", "uid-b", false),
 			foreign + "it belongs to another owner, StatefulSet b"},
@@ -172,9 +193,13 @@ func TestPromisesOfGrowClaims(t *testing.T) {
 			}
 		}
 		again, others := writes()
-		if len(unasked) > 0 || others != plain || len(again) != len(growth) {
+		if len(unasked) > 0 || others != plain || len(again) > len(growth) {
 			t.Fatalf("the policy changes\n%s%v to\n%s%v", plain, unasked, others, again)
 		}
+		if len(at.Undone) > 0 && len(again) > 1 {
+			t.Fatalf("%v follows a refusal", again)
+		}
+		at.Undone = nil
 		for _, a := range growth {
 			if _, err := at.Server.Send(at.Now, a); err != nil || !isSmall[a.Target().Name] {
 				t.Fatalf("%s: the claim must not grow, or: %v", a, err)
@@ -190,6 +215,82 @@ func TestPromisesOfGrowClaims(t *testing.T) {
 			t.Fatalf("%v is needed again", left)
 		}
 	})
+}
+
+// Expansions take turns after a refusal. No refusal may keep another claim small.
+func TestRefusalsOfExpansionsExpire(t *testing.T) {
+	subject := withPromises(1, nil)
+	subject.Draw = func(t *rapid.T) plantest.Snapshot {
+		at := drawUpdate(t)
+		wants("2Gi")(at.Workload.(*appsv1.StatefulSet))
+		for _, claim := range plantest.All[*corev1.PersistentVolumeClaim](at) {
+			claim = claim.DeepCopy()
+			sized("1Gi", "1Gi")(claim)
+			if err := at.Server.Load(claim); err != nil {
+				t.Fatal(err)
+			}
+		}
+		policy := at.Policy.(statefulset.Policy)
+		policy.GrowClaims = true
+		at.Policy = policy
+		return at
+	}
+	plannertest.CheckRefusalsExpire(t, subject)
+}
+
+type expansionRun struct {
+	cluster         *sim.Cluster
+	plans, requests int
+}
+
+// updateBesideRefusedExpansions changes the image and the size of the claims at once, as the user
+// of an operator does. The StorageClass refuses the expansions. spoil may be nil.
+func updateBesideRefusedExpansions(t *testing.T, replicas int, spoil func(*workloads.Observed)) expansionRun {
+	var run expansionRun
+	kind := workloads.StatefulSet(statefulset.Policy{GrowClaims: true})
+	plain := kind.Plan
+	kind.Plan = func(obj plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		sts := obj.(*appsv1.StatefulSet).DeepCopy()
+		if sts.Generation == 1 {
+			return plain(sts, observed)
+		}
+		if spoil != nil {
+			spoil(&observed)
+		}
+		wants("2Gi")(sts)
+		result, err := plain(sts, observed)
+		run.plans++
+		run.requests += len(actionsOf[plan.Update](result.Result, "PersistentVolumeClaim"))
+		return result, err
+	}
+	run.cluster = simulate(t, kind, web(int32(replicas), claims("data")).sts)
+	simtest.Edit(t, run.cluster, "web", withImage("app:2"))
+	run.cluster.Advance(15 * time.Minute)
+	if updated, grown := updatedReplicas(t, run.cluster), grownClaims(run.cluster); updated != replicas || grown > 0 {
+		t.Fatalf("%d pods are updated and %d claims have grown, want %d and 0", updated, grown, replicas)
+	}
+	return run
+}
+
+func grownClaims(c *sim.Cluster) (count int) {
+	for _, claim := range sim.List[*corev1.PersistentVolumeClaim](c, "default") {
+		if claim.Spec.Resources.Requests.Storage().String() == "2Gi" {
+			count++
+		}
+	}
+	return count
+}
+
+func TestRefusedClaimKeepsNoOtherSmall(t *testing.T) {
+	for ordinal := range 3 {
+		c := updateBesideRefusedExpansions(t, 3, nil).cluster
+		c.Fail(sim.Fault{Name: fmt.Sprint("data-web-", ordinal), Answer: apiserver.OverQuota})
+		simtest.Edit(t, c, "disks", func(class *storagev1.StorageClass) { class.AllowVolumeExpansion = new(true) })
+		c.Advance(40 * time.Minute)
+		if got := grownClaims(c); got != 2 {
+			t.Errorf("claim %d is refused, and %d others have grown, want 2", ordinal, got)
+		}
+	}
 }
 
 // The local host has no volume controller, so the program reports that a claim is bound.

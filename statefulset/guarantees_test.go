@@ -151,6 +151,20 @@ func TestGuaranteeHold(t *testing.T) {
 	})
 }
 
+// A held surplus pod that is evicted or lost keeps its claims, even with whenScaled: Delete, and
+// even if it loses its label while it terminates.
+//
+// Exception: One plan gives a surplus pod its claims, and the next plan deletes the pod. If the pod
+// gets the label and is lost between these two plans, its claims are lost, too.
+//
+// See heldPodsKeepTheirClaims in policies_properties_test.go.
+func TestGuaranteeHeldClaims(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "gives claims to evicted pods",
+		Mistake: givesClaimsToEvictedPods,
+	})
+}
+
 // A ready pod that the policy updateLast selects is updated only when all other pods are updated
 // and available.
 //
@@ -227,4 +241,23 @@ func TestGuaranteeConverges(t *testing.T) {
 // A write that was refused is tried again, even while the API server keeps refusing other objects.
 func TestGuaranteeRefusalsExpire(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRefusalsExpire, "StatefulSet", "StatefulSet in Parallel")
+}
+
+// While the API server refuses to expand claims, the policy growClaims sends one expansion in each
+// plan, and not one for each claim.
+//
+// Exception: All expansions are sent in the first plan, after a restart of the host, and after an
+// expansion was accepted or met a temporary error.
+func TestGuaranteeRefusedExpansions(t *testing.T) {
+	const claims = 12
+	isBounded := func(run expansionRun) bool { return run.requests <= claims+run.plans }
+	if run := updateBesideRefusedExpansions(t, claims, nil); !isBounded(run) {
+		t.Errorf("guarantee RefusedExpansions: %d requests for %d claims in %d plans", run.requests, claims, run.plans)
+	}
+	t.Run("catches a planner that forgets refusals", func(t *testing.T) {
+		forget := func(observed *workloads.Observed) { observed.Undone = nil }
+		if isBounded(updateBesideRefusedExpansions(t, claims, forget)) {
+			t.Error("nothing is found")
+		}
+	})
 }

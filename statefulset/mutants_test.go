@@ -127,3 +127,17 @@ func TestStrictMutants(t *testing.T) {
 			})},
 	})
 }
+
+// givesClaimsToEvictedPods updates the claims as if no pod were terminating.
+func givesClaimsToEvictedPods(
+	healthy plannertest.Planner, w plan.Object, observed workloads.Observed,
+) (workloads.Result, error) {
+	blind := plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.DeletionTimestamp = nil })
+	wrong, _ := blind(healthy, w, observed)
+	wrong.Actions = slices.DeleteFunc(wrong.Actions, func(a plan.Action) bool {
+		return a.Target().Kind != "PersistentVolumeClaim"
+	})
+	result, err := healthy(w, observed)
+	result.Result = plan.Assemble(result.Result, wrong.Result)
+	return result, err
+}

@@ -102,7 +102,8 @@ type Policy struct {
 
 	// GrowClaims expands the claims that are smaller than their template, as [GrowClaims] does. It is
 	// meant for custom resources, since the templates of a built-in StatefulSet cannot change. A
-	// refused expansion is tried again, and holds up no other action. No pod is restarted for an
+	// refused expansion is tried again, and holds up no other action. After a refusal, each plan
+	// expands only one claim, until the API server accepts an expansion. No pod is restarted for an
 	// expansion. A host without a volume controller has to set status.phase and status.capacity of
 	// the claims.
 	GrowClaims bool `json:"growClaims,omitempty"`
@@ -137,7 +138,7 @@ func Plan(statefulSet *appsv1.StatefulSet, observed Observed, policy Policy) (Re
 	waiting := withHeldPods(waits(set, found, history), set, due)
 	var growth plan.Result
 	if policy.GrowClaims {
-		growth = growClaims(set, found.claims)
+		growth = oneAfterRefusal(growClaims(set, found.claims), observed.Undone)
 	}
 	reportHold(&status, waiting, observed.Now)
 	return Result{pods.SummarizeWaits(plan.Assemble(

@@ -21,9 +21,10 @@ import (
 // troubledPolicies has clusters in the middle of an update, with any policies, faults and edits.
 func troubledPolicies() plantest.Scope {
 	scope := plannertest.Troubled(withPromises(2, scaledClaims,
-		scaleTo(0), scaleTo(3), setImage("app:1"), setImage("web:bad"), setPartition(2), setPartition(0)))
+		scaleTo(0), scaleTo(3), setImage("app:1"), setImage("web:bad"), setPartition(2), setPartition(0),
+		label("web-*", "role", "leader"), label("web-*", "role", "")))
 	scope.Draw, scope.Defects = drawUpdate, badImage
-	scope.Policy = statefulset.Policy{UpdateLast: podNamed("web-0"), Hold: podNamed("web-1"), ReplaceBrokenPods: true}
+	scope.Policy = statefulset.Policy{UpdateLast: podNamed("web-0"), Hold: "role=leader", ReplaceBrokenPods: true}
 	return scope
 }
 

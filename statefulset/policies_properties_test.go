@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -31,11 +33,16 @@ import (
 func keepsPromises(at plantest.Snapshot, result workloads.Result) error {
 	p := planned{view: viewOf(at, result.Status.(appsv1.StatefulSetStatus)), Result: result.Result}
 	if p.status.ObservedGeneration != p.sts.Generation || p.creates("ControllerRevision") {
-		return nil // no pod is outdated before the new revision is recorded
+		// No pod is outdated before the new revision is recorded.
+		return plannertest.Guarantee("HeldClaims", p.heldPodsKeepTheirClaims())
 	}
 	return errors.Join(
-		p.heldPodsStay(), p.heldPodsKeepTheirClaims(), p.heldPodsAreNamedInTheirTurn(), p.leadersGoLast(),
-		p.onDeleteAsks(), p.oneAtATime(), p.onlyBrokenPodsAreReplaced(), p.heldRecreateKeepsRunning(),
+		plannertest.Guarantee("Hold", p.heldPodsStay()),
+		plannertest.Guarantee("HeldClaims", p.heldPodsKeepTheirClaims()),
+		plannertest.Guarantee("UpdateLast", p.leadersGoLast()),
+		plannertest.Guarantee("Recreate", p.heldRecreateKeepsRunning()),
+		plannertest.Guarantee("OrderedReady", p.onlyBrokenPodsAreReplaced()),
+		p.heldPodsAreNamedInTheirTurn(), p.onDeleteAsks(), p.oneAtATime(),
 	)
 }
 
@@ -193,7 +200,8 @@ func (p planned) heldPodsStay() error {
 }
 
 // heldPodsKeepTheirClaims: a pod that matches the hold may be lost at any time, so it owns no claim.
-// Neither does a pod that waits for its deletion, since it may get the label at any time.
+// Neither does a pod that waits for its deletion, since it may get the label at any time. A
+// terminating pod gets no claim, since it may have been held when it was evicted.
 func (p planned) heldPodsKeepTheirClaims() error {
 	owners := map[string]string{}
 	for _, claim := range plantest.All[*corev1.PersistentVolumeClaim](p.Snapshot) {
@@ -201,14 +209,21 @@ func (p planned) heldPodsKeepTheirClaims() error {
 			owners[claim.Name] = ownerOf(claim)
 		}
 	}
+	before := maps.Clone(owners)
 	for _, update := range actionsOf[plan.Update](p.Result, "PersistentVolumeClaim") {
 		owners[update.Target().Name] = ownerOf(update.After)
 	}
 	for _, pod := range p.pods {
-		if matches(p.policy.Hold, pod) && owners["data-"+pod.Name] == pod.Name {
-			return fmt.Errorf("the claim of the held pod %s would be deleted with the pod", pod.Name)
+		claim := "data-" + pod.Name
+		if p.policy.Hold == "" || owners[claim] != pod.Name {
+			continue
 		}
-		if p.policy.Hold != "" && p.isWaiting(pod) && owners["data-"+pod.Name] == pod.Name {
+		switch isTerminating := pod.DeletionTimestamp != nil; {
+		case matches(p.policy.Hold, pod):
+			return fmt.Errorf("the claim of the held pod %s would be deleted with the pod", pod.Name)
+		case isTerminating && before[claim] != pod.Name:
+			return fmt.Errorf("%s gets its claim after somebody else has deleted the pod", pod.Name)
+		case !isTerminating && p.isWaiting(pod):
 			return fmt.Errorf("%s owns its claim before its turn", pod.Name)
 		}
 	}
@@ -218,7 +233,7 @@ func (p planned) heldPodsKeepTheirClaims() error {
 // isWaiting reports whether a surplus pod has to wait for other pods before it is deleted.
 func (v view) isWaiting(pod *corev1.Pod) bool {
 	switch {
-	case !v.isSurplus(pod) || pod.DeletionTimestamp != nil:
+	case !v.isSurplus(pod):
 		return false
 	case v.is("Recreate") && v.has(v.isOld):
 		return !v.isOld(pod) || v.has(v.isOldAndHeld)

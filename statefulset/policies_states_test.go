@@ -34,6 +34,15 @@ var outages = []plannertest.Outage{
 		}),
 	},
 	{
+		Search: plannertest.Search{Name: "an evicted leader steps down", Scope: plantest.Scope{
+			Subject: withPromises(1, scaledClaims, scaleTo(0), label("web-*", "role", "leader"), label("web-*", "role", "")),
+			Policy:  statefulset.Policy{Hold: "role=leader"},
+			Faults:  []plantest.Fault{plantest.PodDeleted},
+			Budget:  plantest.Budget{Edits: 3, Faults: 1},
+		}},
+		Mistake: givesClaimsToEvictedPods,
+	},
+	{
 		Search: plannertest.Search{Name: "a held Recreate loses a pod", Scope: plantest.Scope{
 			Subject: withPromises(2, recreate, setImage("web:2")),
 			Policy:  statefulset.Policy{Hold: podNamed("web-0")},

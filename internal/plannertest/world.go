@@ -160,3 +160,12 @@ func ruleNamed(subject plantest.Subject, name string) plantest.Rule {
 	}
 	panic(fmt.Sprintf("there is no rule %q", name))
 }
+
+// Guarantee names the guarantee that an error breaks, for a property that is not in package
+// plantest. It returns nil if err is nil.
+func Guarantee(name string, err error) error {
+	if err != nil {
+		return fmt.Errorf("guarantee %s: %w", name, err)
+	}
+	return nil
+}
