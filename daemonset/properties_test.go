@@ -1,6 +1,7 @@
 package daemonset_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 	_ "time/tzdata"
@@ -25,6 +26,30 @@ func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "DaemonSet")
+}
+
+func TestEdgeValuesOccur(t *testing.T) {
+	const unset, set, most = plannertest.Unset, plannertest.Set, math.MaxInt32
+	plannertest.CheckEdges(t, plannertest.Subjects["DaemonSet"], plannertest.Edges{
+		"metadata.deletionTimestamp": {unset, set},
+		"spec.minReadySeconds":       {unset, 1, most},
+		"spec.revisionHistoryLimit":  {unset, 0, 1, most},
+		"spec.updateStrategy.type":   {unset, "RollingUpdate", "OnDelete"},
+
+		"spec.updateStrategy.rollingUpdate.maxUnavailable": {unset, 0, 1, most, "0%", "1%", "100%"},
+		"spec.updateStrategy.rollingUpdate.maxSurge":       {unset, 0, 1, most, "0%", "1%", "100%"},
+		"spec.template.spec.nodeSelector":                  {unset, set},
+		"spec.template.spec.tolerations":                   {unset, set},
+
+		"policy.burst":           {unset, 1, math.MaxInt},
+		"policy.ignoreDownNodes": {unset, true},
+
+		"Pod.metadata.deletionTimestamp": {set},
+		"Pod.status.phase":               {"Pending", "Running", "Succeeded", "Failed", "Unknown"},
+		"Node":                           {unset, set},
+		"Node.spec.taints.effect":        {"NoSchedule", "NoExecute"},
+		"Node.status.conditions.status":  {"True", "False", "Unknown"},
+	})
 }
 
 func TestTerminatingNamespace(t *testing.T) {

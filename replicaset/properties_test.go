@@ -1,6 +1,7 @@
 package replicaset_test
 
 import (
+	"math"
 	"testing"
 	_ "time/tzdata"
 
@@ -29,10 +30,10 @@ func TestEdgeValuesOccur(t *testing.T) {
 	plannertest.CheckEdges(t, plannertest.Subjects["ReplicaSet"], plannertest.Edges{
 		"metadata.deletionTimestamp":     {unset, set},
 		"spec.replicas":                  {unset, 0, 1},
-		"spec.minReadySeconds":           {unset, 10},
+		"spec.minReadySeconds":           {unset, 1, math.MaxInt32},
 		"spec.selector.matchExpressions": {unset, set},
 		"status.terminatingReplicas":     {unset, 0, 1},
-		"policy.burst":                   {unset, 1},
+		"policy.burst":                   {unset, 1, math.MaxInt},
 		"policy.scaleDown":               {unset, "Spread", "EmptyNodes"},
 		"Pod.metadata.deletionTimestamp": {set},
 		"Pod.status.phase":               {"Pending", "Running", "Succeeded", "Failed", "Unknown"},

@@ -1,6 +1,7 @@
 package statefulset_test
 
 import (
+	"math"
 	"testing"
 	_ "time/tzdata"
 
@@ -18,6 +19,37 @@ func TestAllProperties(t *testing.T) { world.CheckAll(t) }
 
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "StatefulSet", "StatefulSet in Parallel")
+}
+
+func TestEdgeValuesOccur(t *testing.T) {
+	const unset, set, most = plannertest.Unset, plannertest.Set, math.MaxInt32
+	plannertest.CheckEdges(t, plannertest.Subjects["StatefulSet"], plannertest.Edges{
+		"metadata.deletionTimestamp": {unset, set},
+		"spec.replicas":              {unset, 0, 1},
+		"spec.ordinals.start":        {unset, 1, 9},
+		"spec.minReadySeconds":       {unset, 1, most},
+		"spec.revisionHistoryLimit":  {unset, -1, 0, 1, most},
+		"spec.volumeClaimTemplates":  {unset, set},
+		"spec.updateStrategy.type":   {unset, "RollingUpdate", "OnDelete", "Recreate"},
+
+		"spec.updateStrategy.rollingUpdate.partition":           {unset, 0, 1, most},
+		"spec.updateStrategy.rollingUpdate.maxUnavailable":      {unset, 1, most, "1%", "100%"},
+		"spec.persistentVolumeClaimRetentionPolicy.whenScaled":  {unset, "Retain", "Delete"},
+		"spec.persistentVolumeClaimRetentionPolicy.whenDeleted": {unset, "Retain", "Delete"},
+
+		"policy.burst":                {unset, 1, math.MaxInt},
+		"policy.hold":                 {unset, set},
+		"policy.updateLast":           {unset, set},
+		"policy.replaceBrokenPods":    {unset, set},
+		"policy.ignoreMaxUnavailable": {unset, set},
+		"policy.bindClaims":           {unset, set},
+
+		"Pod.metadata.deletionTimestamp": {set},
+		"Pod.status.phase":               {"Pending", "Running", "Succeeded", "Failed", "Unknown"},
+
+		"PersistentVolumeClaim.metadata.deletionTimestamp":    {set},
+		"PersistentVolumeClaim.metadata.ownerReferences.kind": {"Pod", "StatefulSet", "Deployment"},
+	})
 }
 
 func TestTerminatingNamespace(t *testing.T) {

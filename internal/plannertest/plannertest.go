@@ -47,13 +47,13 @@ func Main(m *testing.M) {
 
 // Subjects are the built-in planners, by name.
 var Subjects = map[string]plantest.Subject{
-	"ReplicaSet":              plantest.Strict(plantest.ReplicaSets()),
+	"ReplicaSet":              WithEdgeValues(plantest.Strict(plantest.ReplicaSets())),
 	"Deployment":              plantest.Strict(plantest.Deployments()),
-	"DaemonSet":               plantest.Strict(plantest.DaemonSets()),
-	"StatefulSet":             plantest.Strict(plantest.StatefulSets(appsv1.OrderedReadyPodManagement)),
-	"StatefulSet in Parallel": plantest.Strict(plantest.StatefulSets(appsv1.ParallelPodManagement)),
-	"Job":                     plantest.Strict(plantest.Jobs()),
-	"CronJob":                 plantest.Strict(plantest.CronJobs()),
+	"DaemonSet":               WithEdgeValues(plantest.Strict(plantest.DaemonSets())),
+	"StatefulSet":             WithEdgeValues(plantest.Strict(plantest.StatefulSets(appsv1.OrderedReadyPodManagement))),
+	"StatefulSet in Parallel": WithEdgeValues(plantest.Strict(plantest.StatefulSets(appsv1.ParallelPodManagement))),
+	"Job":                     WithEdgeValues(plantest.Strict(plantest.Jobs())),
+	"CronJob":                 WithEdgeValues(plantest.Strict(plantest.CronJobs())),
 }
 
 // Run runs a check in a subtest for each of the named [Subjects].

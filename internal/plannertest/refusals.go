@@ -46,6 +46,7 @@ func refusalsExpire(subject plantest.Subject) func(*rapid.T) {
 	return func(t *rapid.T) {
 		start := subject.Draw(t)
 		s := &refusingServer{t: t, subject: subject, at: start, lasting: map[writeOf]bool{}, isFlaky: true}
+		s.refusedKind = plantest.Pick(t, "always refused kind", append([]string{""}, start.Server.Kinds()...)...)
 		var first host.Workload
 		for range 3 {
 			s.round(&first)
@@ -70,12 +71,13 @@ func refusalsExpire(subject plantest.Subject) func(*rapid.T) {
 
 // refusingServer is the host.Server and the host.View of a snapshot. Time stands still.
 type refusingServer struct {
-	t       *rapid.T
-	subject plantest.Subject
-	at      plantest.Snapshot
-	lasting map[writeOf]bool // whether a write is always refused
-	isFlaky bool             // other writes may fail, too
-	done    []plan.Action
+	t           *rapid.T
+	subject     plantest.Subject
+	at          plantest.Snapshot
+	lasting     map[writeOf]bool // whether a write is always refused
+	refusedKind string           // a webhook or a missing permission refuses all writes of this kind
+	isFlaky     bool             // other writes may fail, too
+	done        []plan.Action
 }
 
 // writeOf names the writes that share a lasting refusal: those of one object, or all creations of
@@ -140,7 +142,7 @@ func (s *refusingServer) refusal(a plan.Action) error {
 		write.name = ""
 	}
 	if _, isKnown := s.lasting[write]; !isKnown {
-		s.lasting[write] = s.isFlaky && rapid.Bool().Draw(s.t, "always refused")
+		s.lasting[write] = target.Kind == s.refusedKind || s.isFlaky && rapid.Bool().Draw(s.t, "always refused")
 	}
 	passing := []error{nil, apiserver.OverQuota(target), apiserver.OverQuota(target), apiserver.Modified(target)}
 	switch {

@@ -25,10 +25,8 @@ const allStates = 300_000
 
 // Search is a small cluster of which all states are visited.
 type Search struct {
-	Name string
-	// States is not read.
-	States int
-	Scope  plantest.Scope
+	Name  string
+	Scope plantest.Scope
 }
 
 // CheckStates runs each search in a subtest.

@@ -105,6 +105,7 @@ var isDue = map[string]func(wall time.Time) bool{
 	"*/2 * * * *":   func(wall time.Time) bool { return wall.Minute()%2 == 0 },
 	"59 11 * * *":   func(wall time.Time) bool { return wall.Hour() == 11 && wall.Minute() == 59 },
 	"58,59 * * * *": func(wall time.Time) bool { return wall.Minute() >= 58 },
+	"@hourly":       func(wall time.Time) bool { return wall.Minute() == 0 },
 	"0 0 31 2 *":    func(time.Time) bool { return false },
 }
 

@@ -234,7 +234,8 @@ func (c daemonNodes) limits(nodes int) (maxUnavailable, maxSurge int) {
 	case rolling == nil:
 		return 1, 0
 	}
-	maxUnavailable, _ = intstr.GetScaledValueFromIntOrPercent(rolling.MaxUnavailable, nodes, true)
+	unavailable := cmp.Or(rolling.MaxUnavailable, new(intstr.FromInt32(1)))
+	maxUnavailable, _ = intstr.GetScaledValueFromIntOrPercent(unavailable, nodes, true)
 	maxSurge, _ = intstr.GetScaledValueFromIntOrPercent(rolling.MaxSurge, nodes, true)
 	return maxUnavailable, maxSurge
 }

@@ -53,7 +53,7 @@ func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
 		spec.CompletionMode = new(batchv1.IndexedCompletion)
 		if rapid.Bool().Draw(t, "limit per index") {
 			spec.BackoffLimitPerIndex = Pick(t, "backoffLimitPerIndex", new(int32(1)), new(int32(0)), new(int32(2)))
-			spec.MaxFailedIndexes = Pick(t, "maxFailedIndexes", nil, nil, new(min(1, *spec.Completions)))
+			spec.MaxFailedIndexes = Pick(t, "maxFailedIndexes", nil, new(int32(0)), new(min(1, *spec.Completions)))
 		}
 		if *spec.Completions > 1 && Rarely(t, "success policy", 4) {
 			spec.SuccessPolicy = &batchv1.SuccessPolicy{Rules: []batchv1.SuccessPolicyRule{Pick(t, "rule",

@@ -60,7 +60,7 @@ func jobBounds(s Snapshot, result workloads.Result) error {
 
 func jobParallelism(had, has jobPods) error {
 	existing := len(had.active) + had.orphans
-	if most := max(existing, had.desired()); len(has.active) > most && !hasFinished(had.job) {
+	if most := max(existing, had.desired()); len(has.active) > most {
 		return fmt.Errorf("%d pods are active, and no more than %d may", len(has.active), most)
 	}
 	running := len(has.active) + has.terminating
@@ -154,7 +154,7 @@ func (c *jobPods) checkBurst(s Snapshot, result workloads.Result) error {
 	policy, _ := s.Policy.(job.Policy)
 	burst := cmp.Or(policy.Burst, 500)
 	created, released := len(createdBy[*corev1.Pod](result)), removedFinalizers(c.job, result)
-	if created > burst || released > 2*burst { // one burst of surplus pods, and one of counted pods
+	if created > burst || released-burst > burst { // one burst of surplus pods, and one of counted pods
 		return fmt.Errorf("%d pods are created, %d lose their finalizer, and the burst is %d", created, released, burst)
 	}
 	return nil
