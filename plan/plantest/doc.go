@@ -29,7 +29,8 @@
 // [ReplicaSets], [Deployments], [DaemonSets], [StatefulSets], [Jobs] and [CronJobs] return the
 // Subjects of the built-in planners. Replace their Kind with your wrapper. They check the bounds
 // and the goal. [Strict] adds the documented order. If your wrapper changes the order on purpose,
-// state your own in Subject.Order.
+// state your own in Subject.Order. A failure names the broken guarantee, as docs/guarantees.md
+// lists it.
 //
 // # The model checker
 //
@@ -62,3 +63,7 @@
 // although they take several steps in Kubernetes. Package sim has all these steps, and [Together]
 // runs workloads of several kinds there.
 package plantest
+
+import (
+	_ "time/tzdata"
+)
