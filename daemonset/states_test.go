@@ -20,26 +20,40 @@ import (
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
 	{Name: "DaemonSet", Scope: plantest.Scope{
-		Subject: plantest.DaemonSets(),
-		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodUnready},
-		Budget:  plantest.Budget{Faults: 1, Edits: 2},
+		Subject:   plantest.DaemonSets(),
+		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodUnready},
+		Budget:    plantest.Budget{Faults: 1, Edits: 2},
+		Sometimes: situations,
 	}},
 	{Name: "DaemonSet with old views", Scope: plantest.Scope{
-		Subject: plantest.DaemonSets(),
-		Faults:  []plantest.Fault{plantest.PodUnready, plantest.PodDeleted},
-		Budget:  plantest.Budget{Faults: 1, Edits: 1, Lags: 1},
+		Subject:   plantest.DaemonSets(),
+		Faults:    []plantest.Fault{plantest.PodUnready, plantest.PodDeleted},
+		Budget:    plantest.Budget{Faults: 1, Edits: 1, Lags: 1},
+		Sometimes: situations,
 	}},
 	{Name: "DaemonSet edited twice with old views", Scope: plantest.Scope{
-		Subject: plantest.DaemonSets(),
-		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
-		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
+		Subject:   plantest.DaemonSets(),
+		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
+		Budget:    plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
+		Sometimes: situations,
 	}},
 	{Name: "DaemonSet with refused writes", Scope: plantest.Scope{
-		Subject: plantest.DaemonSets(),
-		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
-		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+		Subject:   plantest.DaemonSets(),
+		Faults:    []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:    plantest.Budget{Faults: 2, Edits: 1},
+		Sometimes: situations,
 	}},
 	{Name: "DaemonSet with a node that is down", Scope: onDownNode},
+}
+
+// situations are the situations that a search has to meet.
+var situations = map[string]func(plantest.Snapshot) bool{
+	"an old pod is ready beside an updated pod": func(at plantest.Snapshot) bool {
+		return plannertest.ReadyPods(at, "web:1") == 1 && plannertest.ReadyPods(at, "web:2") == 1
+	},
+	"the update has ended": func(at plantest.Snapshot) bool {
+		return plannertest.ReadyPods(at, "web:2") == 2
+	},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }
@@ -74,18 +88,28 @@ var onDownNode = plantest.Scope{
 }
 
 var outages = []plannertest.Outage{
-	{Search: plannertest.Search{Name: "a node is cut off when its daemon stops", Scope: daemons(map[string]plantest.Defect{"web:1": plantest.CutsOffNode})},
+	{
+		Search: plannertest.Search{
+			Name:  "a node is cut off when its daemon stops",
+			Scope: daemons(map[string]plantest.Defect{"web:1": plantest.CutsOffNode}),
+		},
 		Mistake: plannertest.Observing(func(obj, _ plan.Object) { // the node was down before
 			if node, isNode := obj.(*corev1.Node); isNode && len(node.Status.Conditions) > 0 {
 				node.Status.Conditions[0].LastTransitionTime = metav1.Time{}
 			}
-		})},
-	{Search: plannertest.Search{Name: "two revisions of a daemon break their nodes", Scope: daemons(map[string]plantest.Defect{"web:2": plantest.BreaksNode, "web:3": plantest.BreaksNode})},
+		}),
+	},
+	{
+		Search: plannertest.Search{
+			Name:  "two revisions of a daemon break their nodes",
+			Scope: daemons(map[string]plantest.Defect{"web:2": plantest.BreaksNode, "web:3": plantest.BreaksNode}),
+		},
 		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { // every old revision is harmless
 			if !podstate.IsReady(pod) {
 				pod.CreationTimestamp = metav1.Time{}
 			}
-		})},
+		}),
+	},
 }
 
 func TestOutageStates(t *testing.T) { plannertest.CheckOutageStates(t, outages) }

@@ -77,7 +77,7 @@ func TestGuaranteeCountsOnce(t *testing.T) {
 // See checkBackoffLimit in ../plan/plantest/job_guarantees.go.
 func TestGuaranteeBackoffLimit(t *testing.T) {
 	world.Check(t, plannertest.Mutant{
-		Name:    "tries again for ever",
+		Name:    "tries again forever",
 		Mistake: plannertest.Misreading(func(j *batchv1.Job) { j.Spec.BackoffLimit = new(int32(1000)) }),
 	})
 }

@@ -157,22 +157,25 @@ func troubledPool() plantest.Scope {
 
 var keepScopes = []plannertest.Search{
 	{Name: "a pod gets work while the cache lags", Scope: plantest.Scope{
-		Subject: pool(),
-		Policy:  keepBusy,
-		Lagging: []string{"Pod"},
-		Budget:  plantest.Budget{Edits: 4, Lags: 1},
-		Always:  neverReportsFailure,
-		Sometimes: map[string]func(plantest.Snapshot) bool{
-			"the scale-down is held": func(at plantest.Snapshot) bool { return hasCondition(at, "RolloutHeld") },
-		},
+		Subject:   pool(),
+		Policy:    keepBusy,
+		Lagging:   []string{"Pod"},
+		Budget:    plantest.Budget{Edits: 4, Lags: 1},
+		Always:    neverReportsFailure,
+		Sometimes: heldScaleDown,
 	}},
 	{Name: "a pod gets work while the host fails", Scope: plantest.Scope{
-		Subject: pool(),
-		Policy:  keepBusy,
-		Lagging: []string{"Pod"},
-		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodUnready},
-		Budget:  plantest.Budget{Edits: 2, Lags: 1, Faults: 1},
+		Subject:   pool(),
+		Policy:    keepBusy,
+		Lagging:   []string{"Pod"},
+		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodUnready},
+		Budget:    plantest.Budget{Edits: 2, Lags: 1, Faults: 1},
+		Sometimes: heldScaleDown,
 	}},
+}
+
+var heldScaleDown = map[string]func(plantest.Snapshot) bool{
+	"the scale-down is held": func(at plantest.Snapshot) bool { return hasCondition(at, "RolloutHeld") },
 }
 
 func TestKeepStates(t *testing.T) { plannertest.CheckStates(t, keepScopes) }

@@ -21,28 +21,44 @@ import (
 // scopes are small clusters of which all states are visited.
 var scopes = []plannertest.Search{
 	{Name: "ReplicaSet", Scope: plantest.Scope{
-		Subject: plantest.ReplicaSets(),
-		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
-		Budget:  plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
+		Subject:   plantest.ReplicaSets(),
+		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails},
+		Budget:    plantest.Budget{Faults: 1, Edits: 2, Lags: 1},
+		Sometimes: situations,
 	}},
 	{Name: "ReplicaSet with two faults", Scope: plantest.Scope{
-		Subject: plantest.ReplicaSets(),
-		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
-		Budget:  plantest.Budget{Faults: 2, Edits: 2, Lags: 1},
+		Subject:   plantest.ReplicaSets(),
+		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodFails, plantest.PodDeleted},
+		Budget:    plantest.Budget{Faults: 2, Edits: 2, Lags: 1},
+		Sometimes: situations,
 	}},
 	{Name: "ReplicaSet with late requests", Scope: plantest.Scope{
 		Subject: plantest.ReplicaSets(),
 		Faults:  []plantest.Fault{plantest.LoseAnswer},
 		Budget:  plantest.Budget{Faults: 2, Lags: 1},
 		Always:  neverMorePods,
+		Sometimes: map[string]func(plantest.Snapshot) bool{
+			"both pods are ready": func(at plantest.Snapshot) bool { return plannertest.ReadyPods(at, "web:1") == 2 },
+		},
 	}},
 	{Name: "ReplicaSet with refused writes", Scope: plantest.Scope{
-		Subject: plantest.ReplicaSets(),
-		Faults:  []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
-		Budget:  plantest.Budget{Faults: 2, Edits: 1},
+		Subject:   plantest.ReplicaSets(),
+		Faults:    []plantest.Fault{plantest.Refuse, plantest.LoseAnswer},
+		Budget:    plantest.Budget{Faults: 2, Edits: 1},
+		Sometimes: situations,
 	}},
 	{Name: "ReplicaSet that spreads its pods", Scope: scaledDown(replicaset.Spread)},
 	{Name: "ReplicaSet that empties nodes", Scope: scaledDown(replicaset.EmptyNodes)},
+}
+
+// situations are the situations that a search has to meet.
+var situations = map[string]func(plantest.Snapshot) bool{
+	"a scale-up has ended": func(at plantest.Snapshot) bool {
+		return plannertest.ReadyPods(at, "web:1") == 3
+	},
+	"a scale-down has a choice": func(at plantest.Snapshot) bool {
+		return plannertest.ReadyPods(at, "web:1") == 2 && *at.Workload.(*appsv1.ReplicaSet).Spec.Replicas == 1
+	},
 }
 
 func TestStates(t *testing.T) { plannertest.CheckStates(t, scopes) }

@@ -135,11 +135,13 @@ func TestGuaranteeClaimsStay(t *testing.T) {
 	})
 }
 
-// A pod that the policy hold selects is deleted neither for an update nor for a scale-down.
+// A pod that the policy hold selects is deleted neither for an update nor for a scale-down, even if
+// the cache does not show its label yet.
 //
 // Exception: A finished pod is replaced, unless it is surplus.
 //
-// See checkHold in ../plan/plantest/statefulset_guarantees.go.
+// See checkHold in ../plan/plantest/statefulset_guarantees.go, and heldPodsSurvive in
+// policies_properties_test.go.
 func TestGuaranteeHold(t *testing.T) {
 	world.Check(t, plannertest.Mutant{
 		Name: "deletes a held pod",

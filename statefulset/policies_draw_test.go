@@ -48,6 +48,13 @@ func withPromises(replicas int32, change func(*appsv1.StatefulSet), edits ...pla
 	subject.Order = func(at plantest.Snapshot, result workloads.Result) error {
 		return errors.Join(order(at, result), keepsPromises(at, result))
 	}
+	step := subject.Step
+	subject.StaleStep = func(before, after plantest.Snapshot) error {
+		return plannertest.Guarantee("Hold", heldPodsSurvive(before, after))
+	}
+	subject.Step = func(before, after plantest.Snapshot) error {
+		return errors.Join(step(before, after), subject.StaleStep(before, after))
+	}
 	subject.Edits, subject.Goal = edits, restsForAReason
 	return subject
 }

@@ -199,6 +199,19 @@ func (p planned) heldPodsStay() error {
 	return nil
 }
 
+// heldPodsSurvive judges the cluster, and not the plan. So it also applies after a refusal, and if
+// the cache does not show the label yet.
+func heldPodsSurvive(before, after plantest.Snapshot) error {
+	v := viewOf(before, appsv1.StatefulSetStatus{})
+	for _, pod := range generic.Filter(v.pods, v.isHeld) {
+		later, err := after.Server.Get(plan.RefTo(pod))
+		if isDeleted := err != nil || later.GetDeletionTimestamp() != nil; isDeleted && !pods.IsFinished(pod) {
+			return fmt.Errorf("the held pod %s is deleted", pod.Name)
+		}
+	}
+	return nil
+}
+
 // heldPodsKeepTheirClaims: a pod that matches the hold may be lost at any time, so it owns no claim.
 // Neither does a pod that waits for its deletion, since it may get the label at any time. A
 // terminating pod gets no claim, since it may have been held when it was evicted.

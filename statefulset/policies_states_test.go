@@ -28,7 +28,7 @@ var outages = []plannertest.Outage{
 			Budget:  plantest.Budget{Edits: 2, Faults: 2},
 		}},
 		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
-			if pod.DeletionTimestamp != nil {
+			if pod.Status.Phase == corev1.PodFailed {
 				pod.Labels["released"] = "true"
 			}
 		}),

@@ -36,6 +36,9 @@ var selectorScopes = []plannertest.Search{
 		Subject: inUpdate(twoAtATime, label("web-0", "role", "leader"), label("web-2", "role", "leader")),
 		Policy:  steered,
 		Budget:  plantest.Budget{Edits: 2},
+		Sometimes: map[string]func(plantest.Snapshot) bool{
+			"the highest pod is the last old one": hasImages("web:1 web:1 web:0"),
+		},
 	}},
 	{Name: "a held pod", Scope: plantest.Scope{
 		Subject: inUpdate(nil, label("web-2", "backup", "running"), label("web-2", "backup", ""), label("web-0", "role", "leader"), scaleTo(2)),
@@ -49,6 +52,9 @@ var selectorScopes = []plannertest.Search{
 		Subject: inUpdate(twoAtATime, label("web-2", "backup", "running"), label("web-2", "backup", ""), scaleTo(2)),
 		Policy:  steered,
 		Budget:  plantest.Budget{Edits: 2},
+		Sometimes: map[string]func(plantest.Snapshot) bool{
+			"the highest pod is the last old one": hasImages("web:1 web:1 web:0"),
+		},
 	}},
 }
 
