@@ -116,6 +116,11 @@ const (
 	WaitDeletion     Blocker = "Deletion"     // the workload itself is being deleted
 	WaitNamespace    Blocker = "Namespace"    // the namespace is being deleted and accepts no new objects
 	WaitController   Blocker = "Controller"   // the controller of Kubernetes has to act first
+
+	// Only a steered update has these reasons.
+	WaitPaused           Blocker = "Paused"           // a user has paused the update
+	WaitPodVetoed        Blocker = "PodVetoed"        // the application cannot spare a pod now
+	WaitDisruptionBudget Blocker = "DisruptionBudget" // a PodDisruptionBudget allows no eviction now
 )
 
 func (a Create) Target() Ref       { return RefTo(a.Object) }

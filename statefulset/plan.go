@@ -47,10 +47,10 @@ type Policy struct {
 	//
 	// The old pod is deleted at once if at most maxUnavailable pods are unavailable. If the pod is
 	// in a crash loop or has never been ready, missing pods with higher ordinals do not count as
-	// unavailable. If too many pods are unavailable, the pod is deleted when it has not been ready
-	// for 10 minutes. The delay protects a pod that has only failed a probe: its replacement would
-	// get the new template, which may be faulty. [Application].BrokenAfter says how a crash loop
-	// counts toward the 10 minutes.
+	// unavailable. If too many pods are unavailable, the new template may be faulty. Then the rules
+	// of [Steer] for outdated pods that are down apply, with a BrokenAfter of 10 minutes. So a pod
+	// that still runs does not get a template that crashes or cannot start. A pod that matches
+	// UpdateLast and still runs always waits for those 10 minutes.
 	ReplaceBrokenPods bool `json:"replaceBrokenPods,omitempty"`
 	// BindClaims binds the unbound claims of the pods to the observed volumes: to the volume that
 	// is reserved for the claim, or else to the smallest volume that fits. A reserved volume may

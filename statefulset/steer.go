@@ -1,7 +1,6 @@
 package statefulset
 
 import (
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -28,27 +27,39 @@ type Application struct {
 	// MaxUnavailable is the number of pods that may be down at once. 0 means 1. Steer never
 	// takes down pods of two StatefulSets at once.
 	MaxUnavailable int
-	// BrokenAfter is the time after which an outdated pod that is not ready is replaced, however
-	// many other pods are down. Otherwise two broken pods would block the update that fixes them. 0
-	// means 10 minutes. Choose a time that is longer than a healthy pod needs to start. Each
-	// outdated pod that is not ready for this long gets the new template, even if that template is
-	// faulty. [Steer] describes an exception for whenScaled: Delete.
+	// BrokenAfter is how long a pod may be not ready until it counts as broken. Then an outdated pod
+	// is replaced although other pods are down, too. Otherwise two broken pods would block the
+	// update that fixes them. 0 means 10 minutes. Choose a time that is longer than a healthy pod
+	// needs to start and to catch up.
 	//
-	// A pod in CrashLoopBackOff may be ready for a moment after each restart. So each restart
-	// beyond the fifth counts as five minutes without being ready.
+	// A pod in CrashLoopBackOff may be ready for a moment after each restart. So once the back-off
+	// has grown to five minutes, each restart beyond the fifth counts as five minutes.
 	BrokenAfter time.Duration
+	// Pause is a reason to stop the update. Empty means that the update goes on. During a pause, the
+	// plan deletes no pod and names no held pod. If a pod is outdated, the first action is a
+	// [plan.WaitPaused]. Kubernetes still uses the new template for each pod that it creates, for
+	// example after an eviction.
+	Pause string
+	// Veto is optional. It returns a reason not to delete a working pod while the pods in down are
+	// down, or "" to allow the deletion. Steer then tries the next pod of the same StatefulSet. Use
+	// Veto to keep one replica of each shard when MaxUnavailable is more than 1. Veto is not asked
+	// about a pod that is down already. It must not block or change its arguments.
+	//
+	// down includes the pods that this plan has chosen so far. For a missing pod, it has a
+	// placeholder with only the namespace, the name, and the labels of the template.
+	Veto func(pod *corev1.Pod, down []*corev1.Pod) string
 }
 
 // PodFacts is what only the application knows about a pod. The zero value says nothing.
 type PodFacts struct {
 	// Leader marks a pod to replace last: when all other pods of all StatefulSets are updated and
 	// none is down. The leader may change during the update. Several leaders are replaced in the
-	// usual order. Leader is ignored for a pod that is not ready, because that pod cannot act as a
-	// leader. A leader that is Behind stops the update of the other pods, but not its own.
+	// usual order. A leader that is Behind stops the update of the other pods, but not its own.
+	// [Steer] has the rule for a leader that is not ready.
 	Leader bool
 	// Behind counts the pod as down although it is ready, for example while it catches up.
-	// BrokenAfter does not apply to such a pod. If the pod is outdated, it is replaced first, like
-	// any pod that is down. A leader still waits for its turn.
+	// Such a pod never counts as broken. If the pod is outdated, it is replaced first, like any pod
+	// that is down. A leader still waits for its turn.
 	Behind bool
 	// Unknown says that the pod has not answered. While such a pod is ready, it counts as down and
 	// is not deleted, since it may be the leader. Unknown is ignored for a pod that is not ready, so
@@ -67,6 +78,10 @@ type PodFacts struct {
 	// and end the hold when the pod is prepared. A hold never expires. So do not hold a leader that
 	// is not ready or has no follower: that leader cannot hand over, and would block the update.
 	Hold string
+	// Rank orders the pods of one StatefulSet: a lower rank is replaced first. Among pods of the same
+	// rank, the highest ordinal is first. A pod does not wait for a lower rank that is held or has a
+	// veto, and a leader is last whatever its rank is.
+	Rank int
 }
 
 // Steer says which pods to delete now in order to update StatefulSets that Kubernetes runs with the
@@ -74,56 +89,74 @@ type PodFacts struct {
 // plan without a Delete says what it waits for. A plan without any action means that all pods are
 // updated and available.
 //
-// Call Steer again when a StatefulSet or a pod has changed, and at the time Wake. No watch event
-// reports a change of the [PodFacts]. So Wake is at most 10 seconds away while the plan waits for a
-// pod that is Behind, Unknown or held.
+// # Working pods
 //
 // A pod is outdated if it does not have status.updateRevision, or if it is to be restarted. A pod
-// is down if it is missing, terminating, not yet ready for minReadySeconds, Behind or Unknown.
+// is down if it is missing, terminating, being evicted, not yet ready for minReadySeconds, Behind
+// or Unknown. Each other pod is a working pod.
 //
-//   - A working pod is a pod that is not down. Working pods are deleted from the highest ordinal
-//     down, as long as at most MaxUnavailable pods are down afterward. No working pod is deleted
-//     while a pod of another StatefulSet is down, or during a scale-down.
-//   - Steer updates one StatefulSet completely before the next one, except for the leaders. The
-//     leaders are deleted at the very end, so that the leadership has to move only once. If each
-//     StatefulSet elects its own leader, call Steer for one StatefulSet at a time, and move on to
-//     the next only when that one is updated.
-//   - A held pod is skipped within its StatefulSet, but the next StatefulSet and the leaders wait
-//     for it. When only holds block the update, a Wait of the type [plan.WaitPodHeld] names each
-//     held pod that would be deleted next. The Waits name working pods only while no pod is down,
-//     and name at most MaxUnavailable of them.
-//   - An outdated pod that is down blocks the update, so it can be deleted out of order. It is
-//     deleted at once if at most MaxUnavailable pods are down, and all of them are in its
-//     StatefulSet. Otherwise it is deleted after BrokenAfter. The delay protects a pod that has
-//     only failed a probe from a new template that may be faulty.
-//   - With OrderedReady, Kubernetes creates no pod while a pod with a lower ordinal is unavailable.
-//     For example, web-1 is unavailable. Then Steer does not delete web-2, and deletes web-0 only
-//     if web-0 is down, too. If web-1 is in a crash loop or has never been ready, missing pods with
-//     higher ordinals do not delay the replacement of web-1.
-//   - No pod is deleted while a StatefulSet is being deleted, or while its status does not reflect
-//     its spec.
+// Steer updates one StatefulSet after the other, from the highest ordinal down, and the leaders at
+// the very end. It deletes a working pod only if at most MaxUnavailable pods are down afterward,
+// all of them in one StatefulSet. It deletes none during a scale-down. If each StatefulSet elects
+// its own leader, call Steer for one StatefulSet at a time.
 //
-// These rules hold only if the input shows your earlier deletions, and a cache may be out of date.
+// A ready pod may be between two crashes. So during an update, an updated pod that has crashed is
+// down until it has run for twice as long as before plus one minute, or for ten minutes. An
+// outdated pod in that state is the first working pod to be deleted. Steer cannot foresee the first
+// crash, so set minReadySeconds.
+//
+// # Outdated pods that are down
+//
+// Such a pod is deleted at once if at most MaxUnavailable pods are down, all in its StatefulSet.
+// If more pods are down, the new template may be faulty, and Steer asks what a deletion can lose:
+//
+//   - The pod has never run. It is deleted at once if an updated pod of its StatefulSet works, or is
+//     older and still runs. So a rollback does not wait.
+//   - No container runs. The pod is deleted after BrokenAfter.
+//   - A container still runs. The pod is deleted after BrokenAfter, but only while fewer than
+//     MaxUnavailable replacements are unfinished, and none in another StatefulSet. So a template
+//     that crashes or cannot start does not spread to this pod.
+//
+// A leader that still runs but is not ready always waits for BrokenAfter, and is the last of these.
+//
+// A replacement is finished when the new pod works. It is also finished when the new pod has run
+// for BrokenAfter without a crash, because that pod may need the others for a quorum.
+//
+// # Pods that have to stay
+//
+// A held pod is skipped within its StatefulSet, but the next StatefulSet and the leaders wait for
+// it. When only holds block the update, a [plan.WaitPodHeld] names each held pod that would be
+// deleted next. It names a working pod only while no pod is down.
+//
+// With OrderedReady, Kubernetes creates no pod while a lower ordinal is unavailable. So if web-1 is
+// unavailable, Steer does not delete web-2, and deletes web-0 only if web-0 is down, too.
+//
+// With OrderedReady and whenScaled: Delete, a pod may still own its claims after a canceled
+// scale-down, and deleting the pod would delete its data. Kubernetes corrects the owner when it
+// finds the pod available. So Steer deletes a pod of such a StatefulSet only while the status
+// counts all pods as available. For a pod that is not ready, a [plan.WaitPerson] asks you to check
+// the claims. Do not change whenScaled to get past that Wait: the pod would still own them.
+//
+// No pod is deleted while a StatefulSet is being deleted, or its status does not reflect its spec.
+//
+// # Calling Steer
+//
+// Call Steer again when a StatefulSet or a pod has changed, and at the time Wake. Wake is at most
+// 10 seconds away while the plan waits for Facts or Veto. If the pods that are down have blocked
+// the update for BrokenAfter, a [plan.WaitPerson] names one of them, and a command that helps.
+//
+// The rules hold only if the input shows your earlier deletions, and a cache may be out of date.
 // So if a plan made from a cache deletes a pod or names a held pod, do not carry it out. Instead:
 //
-//  1. Read the StatefulSets and then the pods from the API server.
-//  2. Call Steer again, and carry out only that plan.
-//  3. Send the preconditions of each Delete: the UID, and with Facts also the resourceVersion.
+//  1. Ask your application for the facts.
+//  2. Read the StatefulSets and then the pods from the API server.
+//  3. Call Steer again, and carry out only that plan.
+//  4. Send the preconditions of each Delete: the UID, and with Facts also the resourceVersion.
 //
-// Only one program at a time may steer an application. The module plan/controllers does these reads
-// and deletions for you.
-//
-// No read can foresee a failure. A pod that fails just after the read, or a deletion that the API
-// server carries out after its request has timed out, can still exceed MaxUnavailable.
-//
-// With OrderedReady and whenScaled: Delete, a scale-down that was taken back leaves a pod as the
-// owner of its claims until Kubernetes finds the pod available. Any deletion of that pod deletes
-// the claims. Steer sees no claims. So it deletes a pod of such a StatefulSet only while all pods
-// of that StatefulSet are available, and its status says so. For an outdated pod that is not ready,
-// a Wait of the type [plan.WaitPerson] asks you to check the claims and to delete the pod. Do not
-// change whenScaled to get past that Wait: Steer would delete the pod while it still owns its
-// claims. Steer also cannot see that Kubernetes has failed to update a claim, or a scale-down that
-// begins and is taken back between the read and the deletion.
+// The module plan/controllers does that for you. Only one program at a time may steer an
+// application. No read can foresee a failure, an eviction or a scale-down that follows it, or a
+// deletion that the API server carries out after its request has timed out. Steer reads no claims,
+// so it also cannot see that Kubernetes has failed to update one.
 //
 // The error lists the fields of the Application that are invalid.
 func Steer(app Application) (plan.Result, error) {
@@ -134,70 +167,34 @@ func Steer(app Application) (plan.Result, error) {
 		return waits, nil
 	}
 	s, errs := observeApplication(app)
-	if len(errs) > 0 {
-		return plan.Result{}, errs.ToAggregate()
-	}
-	return plan.Assemble(s.deleteOrName(s.due()), s.waits()), nil
-}
-
-// due returns the pods that the update replaces next.
-func (s steering) due() []podToDelete {
-	next := choice{unavailable: s.unavailable, maxUnavailable: s.MaxUnavailable}
-	for _, z := range s.zones {
-		next.outdated = append(next.outdated, z.outdated...)
-	}
-	if len(next.outdated) == 0 {
-		return nil
-	}
-	// current is the StatefulSet that is being updated. It has the first outdated pod that is not a
-	// leader, even if that pod is held. If only leaders are left, it has the first leader.
-	firstFollower := slices.IndexFunc(next.outdated, func(pod podToDelete) bool { return !pod.leads })
-	current := s.zoneOf[next.outdated[max(0, firstFollower)].Pod]
-	// A leader that is Behind, for example because it was drained, must not wait for itself.
-	isDown := func(pod podToDelete) bool { return !pod.available }
-	if firstFollower < 0 && len(generic.Filter(next.outdated, isDown)) == s.unavailable {
-		for i, pod := range next.outdated {
-			next.outdated[i].leads = !isDown(pod)
-		}
-	}
-	next.eligible = func(candidates []podToDelete) []podToDelete {
-		return generic.Filter(candidates, func(pod podToDelete) bool { return s.mayGo(pod.member, current) })
-	}
-	return next.due()
-}
-
-// mayGo reports whether Steer may delete the pod now. It has the rules that only Steer applies. The
-// type choice has the rules that Steer shares with Plan.
-func (s steering) mayGo(pod member, current *zone) bool {
-	z := s.zoneOf[pod.Pod]
-	otherZonesAreUp := z.unavailable == s.unavailable
 	switch {
-	case z.set.ordered && pod.ordinal > z.found.firstUnavailable:
-		return false // Kubernetes would not create the pod again
-	case pod.ready && s.facts[pod.Pod].Unknown:
-		return false // it may be the leader
-	case pod.available:
-		// With OrderedReady, wait until all pods in range are available. While this pod is missing,
-		// Kubernetes could not replace an unavailable pod with a higher ordinal.
-		return z == current && otherZonesAreUp && !s.scalingDown && isSettled(z.set, z.found)
+	case len(errs) > 0:
+		return plan.Result{}, errs.ToAggregate()
+	case !s.isUpdating:
+		return s.waits(), nil
+	case app.Pause != "":
+		return s.waits(s.waitForResume(app.Pause)), nil
 	}
-	return otherZonesAreUp && fitsBudget(z.set, z.found, pod, z.unavailable, s.MaxUnavailable) ||
-		isBroken(pod, s.BrokenAfter, s.Now)
+	due, vetoes := s.due()
+	if len(due) == 0 {
+		return s.waits(s.waitForPerson(), s.waitForTimer(), s.waitForVeto(vetoes)), nil
+	}
+	return plan.Assemble(s.deleteOrName(due, app.Facts != nil), s.waits(), plan.Result{Wake: s.waitForTimer().Wake}), nil
 }
 
 // deleteOrName returns a Delete for each pod, or a Wait that names the pod if it has to stay.
-func (s steering) deleteOrName(due []podToDelete) plan.Result {
+func (s steering) deleteOrName(due []podToDelete, hasFacts bool) plan.Result {
 	var result plan.Result
 	for _, pod := range due {
 		switch z := s.zoneOf[pod.Pod]; {
 		case pod.held:
 			result.Actions = append(result.Actions, waitFor(plan.WaitPodHeld, pod.Pod,
 				"the update waits for pod %s, which is held: %s", pod.Name, s.facts[pod.Pod].Hold))
-			result.Wake = s.Now.Add(factsPeriod)
-		case z.mayOwnClaims:
+			result.Wake = s.now.Add(factsPeriod)
+		case s.mayOwnClaims[z]:
 			result.Actions = append(result.Actions, waitForClaimOwners(z.set, pod.member))
 		default:
-			result.Actions = append(result.Actions, deletePod(z.set, pod, s.Facts != nil))
+			result.Actions = append(result.Actions, deletePod(z.set, pod, hasFacts))
 		}
 	}
 	return result

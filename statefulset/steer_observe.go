@@ -3,7 +3,9 @@ package statefulset
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -14,71 +16,82 @@ import (
 
 // steering is an Application with its defaults filled in and its pods classified.
 type steering struct {
-	Application
-	zones       []*zone
-	zoneOf      map[*corev1.Pod]*zone
-	facts       map[*corev1.Pod]PodFacts
-	unavailable int  // of all zones
-	scalingDown bool // a zone has surplus pods
-}
-
-// zone is one StatefulSet of an application.
-type zone struct {
-	set statefulSet
-	// found counts a pod that is Behind or Unknown as not available. The exception is
-	// found.firstUnavailable: it says which pod Kubernetes waits for, and Kubernetes does not know
-	// the PodFacts.
-	found       observedPods
-	unavailable int
-	outdated    []podToDelete // the highest ordinal first
+	health
+	veto   func(pod *corev1.Pod, down []*corev1.Pod) string
+	zoneOf map[*corev1.Pod]*zone
+	facts  map[*corev1.Pod]PodFacts
 	// mayOwnClaims says that the deletion of a pod might delete its claims, too.
-	mayOwnClaims bool
+	mayOwnClaims       map[*zone]bool
+	scalingDown        bool // a zone has surplus pods
+	hasFailingFollower bool // see isFailingFollower
 }
 
 // observeApplication classifies the pods of each StatefulSet, and asks for their facts.
 func observeApplication(app Application) (steering, field.ErrorList) {
-	app.MaxUnavailable = cmp.Or(app.MaxUnavailable, 1)
-	app.BrokenAfter = cmp.Or(app.BrokenAfter, defaultBrokenAfter)
-	s := steering{Application: app, zoneOf: map[*corev1.Pod]*zone{}, facts: map[*corev1.Pod]PodFacts{}}
 	podsOf, errs := podsByStatefulSet(app)
 	if len(errs) > 0 {
 		return steering{}, errs
 	}
+	s := steering{
+		veto:         app.Veto,
+		zoneOf:       map[*corev1.Pod]*zone{},
+		facts:        map[*corev1.Pod]PodFacts{},
+		mayOwnClaims: map[*zone]bool{},
+	}
+	var zones []*zone
 	for _, sts := range app.StatefulSets {
-		z := &zone{set: newStatefulSet(sts, Policy{})}
-		z.found = observe(z.set, Observed{Now: app.Now, Pods: podsOf[nameOf(sts)]})
-		for i := range slices.Backward(z.found.replicas) {
-			if pod := &z.found.replicas[i]; pods.IsActive(pod.Pod) {
-				s.addPod(z, pod)
-			}
-		}
-		z.unavailable = countUnavailable(z.set, z.found)
-		z.mayOwnClaims = podsMayOwnClaims(z.set, z.found)
-		s.zones = append(s.zones, z)
-		s.unavailable += z.unavailable
+		zones = append(zones, s.observeZone(app, sts, podsOf[nameOf(sts)]))
+	}
+	s.health = assess(zones, app.Now, cmp.Or(app.MaxUnavailable, 1), cmp.Or(app.BrokenAfter, pods.DefaultBrokenAfter))
+	for _, z := range zones {
+		slices.SortStableFunc(z.outdated, s.compareTurns)
+		s.mayOwnClaims[z] = podsMayOwnClaims(z.set, z.found)
 		s.scalingDown = s.scalingDown || len(z.found.surplus) > 0
+		s.hasFailingFollower = s.hasFailingFollower || slices.ContainsFunc(z.outdated, s.isFailingFollower)
 	}
 	return s, nil
 }
 
-// addPod applies the facts to an active pod, and notes whether the pod is outdated.
-func (s steering) addPod(z *zone, pod *member) {
-	var facts PodFacts
-	if s.Facts != nil {
-		facts = s.Facts(pod.Pod)
+// observeZone applies the facts to the pods of a StatefulSet, and lists the outdated pods from the
+// highest ordinal down.
+func (s steering) observeZone(app Application, sts *appsv1.StatefulSet, its []*corev1.Pod) *zone {
+	z := &zone{set: newStatefulSet(sts, Policy{})}
+	z.found = observe(z.set, Observed{Now: app.Now, Pods: its})
+	z.isUpdated = func(pod member) bool { return pod.revision == sts.Status.UpdateRevision && !s.facts[pod.Pod].Restart }
+	for _, pod := range its {
+		s.zoneOf[pod] = z
 	}
-	s.zoneOf[pod.Pod], s.facts[pod.Pod] = z, facts
-	pod.mark(z.set, facts.Leader, facts.Hold != "")
-	pod.available = pod.available && !facts.Behind && !facts.Unknown
-	switch {
-	case pod.revision != z.set.Status.UpdateRevision:
-		z.outdated = append(z.outdated, podToDelete{*pod, oldRevision})
-	case facts.Restart:
-		z.outdated = append(z.outdated, podToDelete{*pod, "the application asks for a restart"})
+	for i := range slices.Backward(z.found.replicas) {
+		pod := &z.found.replicas[i]
+		if !pods.IsActive(pod.Pod) {
+			continue
+		}
+		if app.Facts != nil {
+			s.facts[pod.Pod] = app.Facts(pod.Pod)
+		}
+		facts := s.facts[pod.Pod]
+		pod.mark(z.set, facts.Leader, facts.Hold != "")
+		pod.available = pod.available && !facts.Behind && !facts.Unknown && !pods.IsDisrupted(pod.Pod)
+		switch {
+		case pod.revision != sts.Status.UpdateRevision:
+			z.outdated = append(z.outdated, podToDelete{*pod, oldRevision})
+		case facts.Restart:
+			z.outdated = append(z.outdated, podToDelete{*pod, "the application asks for a restart"})
+		}
 	}
+	return z
 }
 
-// podsByStatefulSet groups the pods by the name of their controller, so that no StatefulSet has to
+// compareTurns orders outdated pods by their rank. But a pod that may crash again is first, or it
+// would fail while another pod is being replaced. That pod does not count as down: if all old pods
+// crash now and then, their fix would never begin.
+func (s steering) compareTurns(a, b podToDelete) int {
+	return cmp.Or(
+		pods.FalseFirst(!s.mayCrashAgain(a.member), !s.mayCrashAgain(b.member)),
+		cmp.Compare(s.facts[a.Pod].Rank, s.facts[b.Pod].Rank))
+}
+
+// podsByStatefulSet groups the pods by their name without the ordinal, so that no StatefulSet has to
 // look at all pods. A pod that is listed twice must count once, or it would hide a missing pod.
 func podsByStatefulSet(app Application) (map[types.NamespacedName][]*corev1.Pod, field.ErrorList) {
 	podsOf := map[types.NamespacedName][]*corev1.Pod{}
@@ -88,11 +101,7 @@ func podsByStatefulSet(app Application) (map[types.NamespacedName][]*corev1.Pod,
 	var errs field.ErrorList
 	seen := make(map[types.NamespacedName]*corev1.Pod, len(app.Pods))
 	for i, pod := range app.Pods {
-		controller := metav1.GetControllerOfNoCopy(pod)
-		if controller == nil {
-			continue
-		}
-		set := types.NamespacedName{Namespace: pod.Namespace, Name: controller.Name}
+		set := types.NamespacedName{Namespace: pod.Namespace, Name: pod.Name[:max(0, strings.LastIndex(pod.Name, "-"))]}
 		if _, isKnown := podsOf[set]; !isKnown {
 			continue
 		}

@@ -107,6 +107,9 @@ func crashing(restarts int32) func(*corev1.Pod) {
 	return func(pod *corev1.Pod) {
 		state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", RestartCount: restarts, State: state}}
+		pod.Status.ContainerStatuses[0].LastTerminationState.Terminated = &corev1.ContainerStateTerminated{
+			ExitCode: 1, StartedAt: metav1.NewTime(now.Add(-time.Second)), FinishedAt: metav1.NewTime(now),
+		}
 	}
 }
 
@@ -227,11 +230,12 @@ func TestSteerWaits(t *testing.T) {
 		wake time.Duration
 		want string
 	}{
-		{application("ot"), 0, "wait: pod a-1 is being deleted"},
-		{application("of"), 0, "wait: pod a-1 has finished, and is not replaced yet"},
+		{application("ot"), 10 * time.Minute, "wait: pod a-1 is being deleted"},
+		{application("of"), 9 * time.Minute, "wait: pod a-1 has finished, and is not replaced yet"},
 		{application("o--"), 0, "wait: StatefulSet a has only 1 of its 3 pods"},
-		{application("oy"), 0, "wait: pod a-1 is not ready yet"},
-		{application("xx"), 9 * time.Minute, "wait: pod a-0 is not ready yet (and 1 more)"},
+		{application("oy"), 9 * time.Minute, "wait: pod a-1 is not ready yet"},
+		{application("xx"), 9 * time.Minute, "wait until 2026-01-02T03:13:05Z: pod a-0 is not ready yet; " +
+			"it is replaced when it has been down for brokenAfter, which is 10m0s (and 1 more)"},
 		{application("oc"), 10 * time.Second, "wait: pod a-1 is ready, but has not caught up yet"},
 		{application("H"), 10 * time.Second, "blocked: the update waits for pod a-0, which is held: a backup is running"},
 		{application("n", minReady(90)), 30 * time.Second,

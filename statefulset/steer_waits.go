@@ -1,8 +1,13 @@
 package statefulset
 
 import (
+	"fmt"
+	"maps"
+	"slices"
+
 	appsv1 "k8s.io/api/apps/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -24,42 +29,63 @@ func waitForStatus(sets []*appsv1.StatefulSet) plan.Result {
 	return plan.Result{Actions: waits}
 }
 
-// waits returns the Waits for pods that are down or surplus. Wake is the next time at which the
-// plan can change even if no object changes.
-func (s steering) waits() plan.Result {
-	var parts []plan.Result
-	for _, z := range s.zones {
-		parts = append(parts, s.waitForPods(z), waitForScaling(z.set, z.found))
+// waits returns the given Waits, and then those for the other pods that are down or surplus. Wake
+// is the next time at which the plan can change even if no object changes.
+func (s steering) waits(first ...plan.Result) plan.Result {
+	result := plan.Assemble(first...)
+	isNamed := map[plan.Ref]bool{}
+	for _, wait := range result.Actions {
+		isNamed[wait.Target()] = true
 	}
-	return pods.SummarizeWaits(plan.Assemble(parts...))
+	for _, z := range s.zones {
+		result.Wake = plan.Earliest(result.Wake, s.wake, z.found.nextAvailable)
+		for _, pod := range generic.Without(z.found.replicas, member.reliablyAvailable) {
+			if wait := s.waitForPod(z, pod); !isNamed[wait.Object] {
+				result.Actions = append(result.Actions, wait)
+			}
+			if facts := s.facts[pod.Pod]; pod.ready && (facts.Unknown || facts.Behind) {
+				result.Wake = plan.Earliest(result.Wake, s.now.Add(factsPeriod))
+			}
+		}
+		result.Actions = append(result.Actions, waitForScaling(z.set, z.found)...)
+	}
+	return pods.SummarizeWaits(result)
 }
 
-// waitForPods names the pods in range that exist and are down.
-func (s steering) waitForPods(z *zone) plan.Result {
-	result := plan.Result{Wake: z.found.nextAvailable}
-	add := func(wait plan.Wait) { result.Actions = append(result.Actions, wait) }
-	for _, pod := range z.found.replicas {
-		switch {
-		case pod.DeletionTimestamp != nil:
-			add(waitFor(plan.WaitPodGone, pod.Pod, "pod %s is being deleted", pod.Name))
-		case pods.IsFinished(pod.Pod):
-			add(waitFor(plan.WaitController, pod.Pod, "pod %s has finished, and is not replaced yet", pod.Name))
-		case pod.ready && s.facts[pod.Pod].Unknown:
-			add(waitFor(plan.WaitPodAvailable, pod.Pod, "pod %s is ready, but its role is not known", pod.Name))
-			result.Wake = plan.Earliest(result.Wake, s.Now.Add(factsPeriod))
-		case pod.ready && s.facts[pod.Pod].Behind:
-			add(waitFor(plan.WaitPodAvailable, pod.Pod, "pod %s is ready, but has not caught up yet", pod.Name))
-			result.Wake = plan.Earliest(result.Wake, s.Now.Add(factsPeriod))
-		case !pod.available:
-			add(waitUntilAvailable(z.set, z.found, pod))
-		}
+// waitForPod says why a pod is down.
+func (s steering) waitForPod(z *zone, pod member) plan.Wait {
+	switch {
+	case pod.DeletionTimestamp != nil:
+		return waitFor(plan.WaitPodGone, pod.Pod, "pod %s is being deleted", pod.Name)
+	case pods.IsFinished(pod.Pod):
+		return waitFor(plan.WaitController, pod.Pod, "pod %s has finished, and is not replaced yet", pod.Name)
+	case pod.ready && pods.IsDisrupted(pod.Pod):
+		return waitFor(plan.WaitPodGone, pod.Pod, "pod %s is about to be evicted", pod.Name)
+	case pod.ready && s.facts[pod.Pod].Unknown:
+		return waitFor(plan.WaitPodAvailable, pod.Pod, "pod %s is ready, but its role is not known", pod.Name)
+	case pod.ready && s.facts[pod.Pod].Behind:
+		return waitFor(plan.WaitPodAvailable, pod.Pod, "pod %s is ready, but has not caught up yet", pod.Name)
+	case pod.ready && pods.IsAvailable(pod.Pod, z.set.Spec.MinReadySeconds, s.now):
+		wait := waitFor(plan.WaitPodAvailable, pod.Pod, "pod %s is ready, but has crashed and may crash again", pod.Name)
+		wait.Until = steadyAt(pod)
+		return wait
 	}
-	for _, pod := range z.outdated {
-		if at := brokenAt(pod.member, s.BrokenAfter); at.After(s.Now) {
-			result.Wake = plan.Earliest(result.Wake, at)
-		}
+	return waitUntilAvailable(z.set, z.found, pod)
+}
+
+// waitForResume names the first StatefulSet that has an outdated pod.
+func (s steering) waitForResume(pause string) plan.Result {
+	first := slices.IndexFunc(s.zones, func(z *zone) bool { return len(z.outdated) > 0 })
+	sts := s.zones[first].set.StatefulSet
+	return plan.Result{Actions: []plan.Action{waitFor(plan.WaitPaused, sts, "the update is paused: %s", pause)}}
+}
+
+// waitForVeto asks again soon, because no watch event reports the end of a veto.
+func (s steering) waitForVeto(vetoes []plan.Action) plan.Result {
+	if len(vetoes) == 0 {
+		return plan.Result{}
 	}
-	return result
+	return plan.Result{Actions: vetoes, Wake: s.now.Add(factsPeriod)}
 }
 
 // waitForClaimOwners says why a pod that may own its claims is not deleted. The Wait has no Delete,
@@ -76,11 +102,15 @@ func waitForClaimOwners(set statefulSet, pod member) plan.Wait {
 }
 
 // waitForScaling says that Kubernetes has yet to create or delete pods.
-func waitForScaling(set statefulSet, found observedPods) plan.Result {
-	var waits []plan.Action
+func waitForScaling(set statefulSet, found observedPods) (waits []plan.Action) {
 	if desired := set.end - set.start; len(found.replicas) < desired {
-		waits = append(waits, waitFor(plan.WaitController, set.StatefulSet,
-			"StatefulSet %s has only %d of its %d pods", set.Name, len(found.replicas), desired))
+		wait := waitFor(plan.WaitController, set.StatefulSet,
+			"StatefulSet %s has only %d of its %d pods", set.Name, len(found.replicas), desired)
+		if taken := generic.Filter(slices.Sorted(maps.Keys(found.nameConflicts)), set.inRange); len(taken) > 0 {
+			wait.Reason += fmt.Sprintf(": pod %s exists, but its metadata.ownerReferences or labels "+
+				"do not match the StatefulSet", set.podName(taken[0]))
+		}
+		waits = append(waits, wait)
 	}
 	if request, isStuck := askToScaleDown(set, found); isStuck {
 		waits = append(waits, request)
@@ -89,5 +119,5 @@ func waitForScaling(set statefulSet, found observedPods) plan.Result {
 		waits = append(waits, waitFor(plan.WaitPodGone, highest.Pod,
 			"StatefulSet %s is being scaled down, and pod %s still exists", set.Name, highest.Name))
 	}
-	return plan.Result{Actions: waits}
+	return waits
 }

@@ -3,8 +3,6 @@ package statefulset
 import (
 	"slices"
 	"strings"
-	"time"
-	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -22,10 +20,8 @@ func podsToUpdate(set statefulSet, found observedPods, history revisionHistory, 
 		return nil
 	}
 	if set.ordered && (!isSettled(set, found) || len(found.surplus) > 0) {
-		if pod, from, ok := podToRepair(set, found, history); ok && !from.After(found.now) {
-			return []podToDelete{{pod, "the pod is not ready and of an old revision"}}
-		}
-		return nil
+		due, _ := podToRepair(set, found, history)
+		return due
 	}
 	next := newChoice(set, found, history)
 	next.eligible = func(candidates []podToDelete) []podToDelete {
@@ -113,17 +109,4 @@ func stuckPod(set statefulSet, found observedPods, history revisionHistory) (pod
 	}
 	pod = found.replicas[at]
 	return pod, !pod.ready && isOutdated(set, history, pod)
-}
-
-// podToRepair returns the stuck pod if ReplaceBrokenPods is set, and the time from which it may be
-// replaced. That time is zero if the pod need not wait.
-func podToRepair(set statefulSet, found observedPods, history revisionHistory) (pod member, from time.Time, ok bool) {
-	pod, isStuck := stuckPod(set, found, history)
-	if !isStuck || !set.policy.ReplaceBrokenPods {
-		return member{}, time.Time{}, false
-	}
-	if !fitsBudget(set, found, pod, countUnavailable(set, found), set.maxUnavailable) {
-		from = brokenAt(pod, defaultBrokenAfter)
-	}
-	return pod, from, true
 }

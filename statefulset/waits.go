@@ -18,9 +18,8 @@ func waits(set statefulSet, found observedPods, history revisionHistory) plan.Re
 		result.Actions = []plan.Action{plan.Wait{For: plan.WaitDeletion, Object: set.owner.Ref(), Reason: "the StatefulSet is being deleted"}}
 		return result
 	}
-	if _, from, ok := podToRepair(set, found, history); ok && from.After(found.now) {
-		result.Wake = plan.Earliest(result.Wake, from)
-	}
+	_, repair := podToRepair(set, found, history)
+	result = plan.Assemble(result, repair)
 	add := func(wait plan.Wait) { result.Actions = append(result.Actions, wait) }
 	ask := func(pod member, request plan.Wait) { // nobody is asked to delete a held pod
 		if pod.held {

@@ -1,0 +1,179 @@
+package statefulset
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// health says which pods of an application are down, and what the new template has shown so far.
+type health struct {
+	now            time.Time
+	maxUnavailable int
+	brokenAfter    time.Duration
+
+	zones       []*zone
+	isUpdating  bool         // a pod is outdated
+	unavailable int          // of all zones
+	unfinished  replacements // of all zones
+	wake        time.Time    // when these counts change next, even if no pod changes
+}
+
+// zone is one StatefulSet of an application.
+type zone struct {
+	set statefulSet
+	// found counts each pod that is down as not available, for example a pod that is Behind. The
+	// exception is found.firstUnavailable: it says which pod Kubernetes waits for.
+	found     observedPods
+	outdated  []podToDelete // in the order of the update
+	isUpdated func(member) bool
+
+	// assess fills in these fields.
+	unavailable    int
+	unfinished     replacements
+	hasUpdatedPod  bool      // an updated pod is available
+	oldestThatRuns time.Time // the creation of the oldest updated pod that still runs
+}
+
+// replacements are those that have begun, and whose new pod is not available yet.
+type replacements struct {
+	withoutPod int         // the new pod does not exist yet
+	created    []time.Time // of the other new pods, the oldest first
+}
+
+// countFor counts the replacements that an outdated pod has to wait for. Older pods do not count:
+// in a rollback they are the survivors, and may be down only because of the outdated pods.
+func (r replacements) countFor(outdated member) int {
+	older, _ := slices.BinarySearchFunc(r.created, outdated.CreationTimestamp.Time, time.Time.Compare)
+	return r.withoutPod + len(r.created) - older
+}
+
+// assess counts the pods that are down, and the unfinished replacements.
+func assess(zones []*zone, now time.Time, maxUnavailable int, brokenAfter time.Duration) health {
+	h := health{now: now, maxUnavailable: maxUnavailable, brokenAfter: brokenAfter, zones: zones}
+	h.isUpdating = slices.ContainsFunc(zones, func(z *zone) bool { return len(z.outdated) > 0 })
+	for _, z := range zones {
+		z.unfinished.withoutPod = z.creatable()
+		for i, pod := range z.found.replicas {
+			// A pod that is not ready and has a DisruptionTarget must not wait for itself.
+			if !pods.IsActive(pod.Pod) || pod.ready && pods.IsDisrupted(pod.Pod) {
+				z.unfinished.withoutPod++
+			} else if h.isUpdating && z.isUpdated(pod) {
+				h.addUpdated(z, &z.found.replicas[i])
+			}
+		}
+		slices.SortFunc(z.unfinished.created, time.Time.Compare)
+		z.unavailable = countUnavailable(z.set, z.found)
+
+		h.unavailable += z.unavailable
+		h.unfinished.withoutPod += z.unfinished.withoutPod
+		h.unfinished.created = append(h.unfinished.created, z.unfinished.created...)
+	}
+	slices.SortFunc(h.unfinished.created, time.Time.Compare)
+	return h
+}
+
+// addUpdated records what an updated pod shows about the template.
+func (h *health) addUpdated(z *zone, pod *member) {
+	if h.mayCrashAgain(*pod) {
+		pod.available = false
+		h.wake = plan.Earliest(h.wake, steadyAt(*pod))
+	}
+	if pod.available {
+		z.hasUpdatedPod = true
+		return
+	}
+	if pods.StillRuns(pod.Pod) {
+		z.oldestThatRuns = plan.Earliest(z.oldestThatRuns, pod.CreationTimestamp.Time)
+	}
+	if at := h.awaitsQuorumFrom(*pod); at.IsZero() || at.After(h.now) {
+		z.unfinished.created = append(z.unfinished.created, pod.CreationTimestamp.Time)
+		h.wake = plan.Earliest(h.wake, at)
+	}
+}
+
+// awaitsQuorumFrom returns when a new pod will have run for brokenAfter without a crash. If it is
+// still down then, it may be waiting for the outdated pods, so they no longer wait for it. The time
+// is zero if a container does not run.
+func (h health) awaitsQuorumFrom(pod member) time.Time {
+	since := pods.RunningSince(pod.Pod)
+	if since.IsZero() {
+		return time.Time{}
+	}
+	return pods.Latest(since.Add(h.brokenAfter), steadyAt(pod))
+}
+
+// stallsAt returns when each pod that is down will have been down for brokenAfter, and each timer
+// will have expired. From then on, waiting does not help. No object says since when a ready pod has
+// been down, for example Behind. It counts from readyPodsSince at the earliest.
+func (h health) stallsAt(readyPodsSince time.Time) (at time.Time) {
+	for _, z := range h.zones {
+		at = pods.Latest(at, z.found.nextAvailable)
+		for _, pod := range z.down() {
+			var since time.Time
+			switch {
+			case pod.DeletionTimestamp != nil:
+				since = pod.DeletionTimestamp.Time
+			case pod.ready:
+				disrupted := pods.TrueSince(pod.Pod, corev1.DisruptionTarget)
+				since = pods.Latest(readyPodsSince, pods.ReadySince(pod.Pod), disrupted)
+				at = pods.Latest(at, steadyAt(pod))
+			default:
+				since = pods.DownSince(pod.Pod)
+			}
+			at = pods.Latest(at, since.Add(h.brokenAfter))
+			if z.isUpdated(pod) && !h.mayCrashAgain(pod) {
+				at = pods.Latest(at, h.awaitsQuorumFrom(pod))
+			}
+		}
+	}
+	return at
+}
+
+func steadyAt(pod member) time.Time { return pods.SteadyAt(pod.Pod, pods.BackOffReset) }
+
+func (h health) mayCrashAgain(pod member) bool { return steadyAt(pod).After(h.now) }
+
+// ifAhead returns a time that is in the future, and zero for any other time.
+func (h health) ifAhead(at time.Time) time.Time {
+	if at.After(h.now) {
+		return at
+	}
+	return time.Time{}
+}
+
+// showsThatTemplateRuns reports whether an updated pod is available, or is older than the outdated
+// pod and still runs. The second case is the survivor of a bad release that has lost its quorum.
+func (z *zone) showsThatTemplateRuns(outdated member) bool {
+	return z.hasUpdatedPod || !z.oldestThatRuns.IsZero() && z.oldestThatRuns.Before(outdated.CreationTimestamp.Time)
+}
+
+// down returns the pods in range that exist and are down, and the surplus pods that terminate.
+func (z *zone) down() []member {
+	return slices.DeleteFunc(slices.Concat(z.found.replicas, z.found.surplus), func(pod member) bool {
+		return pod.DeletionTimestamp == nil && (pod.available || !z.set.inRange(pod.ordinal))
+	})
+}
+
+func (z *zone) missing() int { return z.set.end - z.set.start - len(z.found.replicas) }
+
+// creatable counts the missing pods that Kubernetes can create now.
+func (z *zone) creatable() int {
+	if !z.set.ordered {
+		return z.missing()
+	}
+	if _, exists := slices.BinarySearchFunc(z.found.replicas, z.found.firstUnavailable, compareOrdinal); exists {
+		return 0
+	}
+	return min(1, z.missing())
+}
+
+// isStranded reports whether Kubernetes would not create the pod again, because OrderedReady waits
+// for a lower ordinal.
+func (z *zone) isStranded(pod member) bool {
+	return z.set.ordered && pod.ordinal > z.found.firstUnavailable
+}

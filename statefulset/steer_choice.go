@@ -1,0 +1,143 @@
+package statefulset
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// This file has the rules that only Steer applies. The type choice has the rules about holds and
+// leaders that Steer shares with Plan.
+
+// due returns the pods that the update replaces next, and a Wait for each pod that got a veto.
+func (s steering) due() (due []podToDelete, vetoes []plan.Action) {
+	next := choice{unavailable: s.unavailable, maxUnavailable: s.maxUnavailable}
+	for _, z := range s.zones {
+		next.outdated = append(next.outdated, z.outdated...)
+	}
+	// current is the StatefulSet that is being updated. It has the first outdated pod that is not a
+	// leader, even if that pod is held. If only leaders are left, it has the first leader.
+	firstFollower := slices.IndexFunc(next.outdated, func(pod podToDelete) bool { return !pod.leads })
+	current := s.zoneOf[next.outdated[max(0, firstFollower)].Pod]
+	// A leader that is Behind, for example because it was drained, must not wait for itself.
+	if firstFollower < 0 && len(generic.Filter(next.outdated, isDown)) == s.unavailable {
+		for i, pod := range next.outdated {
+			next.outdated[i].leads = !isDown(pod)
+		}
+	}
+	next.eligible = func(candidates []podToDelete) []podToDelete {
+		var working []podToDelete
+		working, vetoes = s.chooseWorking(generic.Without(candidates, isDown), current)
+		return append(s.chooseDown(generic.Filter(candidates, isDown)), working...)
+	}
+	due = next.due()
+	return due, vetoes
+}
+
+func isDown(pod podToDelete) bool { return !pod.available }
+
+// chooseWorking returns as many working pods of the current zone as the budget and Veto allow.
+func (s steering) chooseWorking(candidates []podToDelete, current *zone) (chosen []podToDelete, vetoes []plan.Action) {
+	budget := s.maxUnavailable - s.unavailable
+	// With OrderedReady, wait until all pods in range are available. While a pod is missing,
+	// Kubernetes could not replace an unavailable pod with a higher ordinal.
+	if budget <= 0 || current.unavailable < s.unavailable || s.scalingDown || !isSettled(current.set, current.found) {
+		return nil, nil
+	}
+	var down []*corev1.Pod
+	if s.veto != nil {
+		down = podsForVeto(current)
+	}
+	for _, pod := range candidates {
+		if s.zoneOf[pod.Pod] != current || len(chosen) == budget {
+			continue
+		}
+		if s.veto != nil {
+			if reason := s.veto(pod.Pod, slices.Clip(down)); reason != "" {
+				vetoes = append(vetoes, waitFor(plan.WaitPodVetoed, pod.Pod, "pod %s has to stay: %s", pod.Name, reason))
+				continue
+			}
+		}
+		chosen, down = append(chosen, pod), append(down, pod.Pod)
+	}
+	return chosen, vetoes
+}
+
+// podsForVeto returns the pods of a zone that are down. A missing pod gets a placeholder. Otherwise
+// Veto would give up the last replica of a shard between the deletion and the creation of another.
+func podsForVeto(z *zone) (down []*corev1.Pod) {
+	for ordinal := z.set.start; ordinal < z.set.end; ordinal++ {
+		at, exists := slices.BinarySearchFunc(z.found.replicas, ordinal, compareOrdinal)
+		if !exists {
+			down = append(down, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+				Namespace: z.set.Namespace, Name: z.set.podName(ordinal), Labels: maps.Clone(z.set.Spec.Template.Labels),
+			}})
+		} else if pod := z.found.replicas[at]; !pod.reliablyAvailable() {
+			down = append(down, pod.Pod)
+		}
+	}
+	return down
+}
+
+// chooseDown returns the pods that are down and may be replaced now.
+func (s steering) chooseDown(candidates []podToDelete) (chosen []podToDelete) {
+	chosenIn := map[*zone]int{}
+	choose := func(pod podToDelete) {
+		chosen = append(chosen, pod)
+		chosenIn[s.zoneOf[pod.Pod]]++
+	}
+	var paced []podToDelete
+	for _, pod := range candidates {
+		r := s.repair(pod.member)
+		if !r.isDue(s.now) {
+			continue
+		}
+		pod.reason += r.reason
+		if r.isPaced {
+			paced = append(paced, pod)
+		} else {
+			choose(pod)
+		}
+	}
+	// Each deletion of this plan begins a replacement, too.
+	for _, pod := range paced {
+		if chosenIn[s.zoneOf[pod.Pod]] == len(chosen) && len(chosen) < s.roomFor(pod.member) {
+			choose(pod)
+		}
+	}
+	return chosen
+}
+
+// repair says when an outdated pod that is down may be replaced.
+func (s steering) repair(pod member) repair {
+	z, facts := s.zoneOf[pod.Pod], s.facts[pod.Pod]
+	if z.isStranded(pod) || pod.ready && facts.Unknown { // an Unknown pod may be the leader
+		return repair{}
+	}
+	return s.repairOf(z, pod, facts.Leader)
+}
+
+// roomFor returns how many more replacements may begin, for a pod that is down and still runs. A
+// leader is the last of these pods, and is replaced alone.
+func (s steering) roomFor(pod member) int {
+	switch {
+	case !s.facts[pod.Pod].Leader:
+		return s.room(s.zoneOf[pod.Pod], pod)
+	case s.hasFailingFollower || s.unfinished.countFor(pod) > 0:
+		return 0
+	}
+	return 1
+}
+
+// isFailingFollower reports whether an outdated pod is replaced before a leader that is not ready.
+// A stranded pod is not: it may have to wait for that leader.
+func (s steering) isFailingFollower(pod podToDelete) bool {
+	fails := !pod.ready && pods.StillRuns(pod.Pod) || s.mayCrashAgain(pod.member)
+	return fails && !s.facts[pod.Pod].Leader && !s.zoneOf[pod.Pod].isStranded(pod.member)
+}

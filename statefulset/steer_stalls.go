@@ -1,0 +1,107 @@
+package statefulset
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// This file explains an update that deletes no pod: it waits for a timer, or it needs a person.
+
+// waitForTimer names the next outdated pod that will count as broken, and will then be replaced.
+func (s steering) waitForTimer() (result plan.Result) {
+	var first plan.Wait
+	for _, z := range s.zones {
+		for _, pod := range z.outdated {
+			result.Wake = plan.Earliest(result.Wake, s.ifAhead(steadyAt(pod.member))) // see isFailingFollower
+			r := s.repair(pod.member)
+			if !r.at.After(s.now) {
+				continue
+			}
+			result.Wake = plan.Earliest(result.Wake, r.at)
+			stays := pod.held || s.mayOwnClaims[z] || r.isPaced && s.roomFor(pod.member) <= 0
+			if !stays && (first.Until.IsZero() || r.at.Before(first.Until)) {
+				first = waitUntilAvailable(z.set, z.found, pod.member)
+				first.Until = r.at
+			}
+		}
+	}
+	if !first.Until.IsZero() {
+		first.Reason += fmt.Sprintf("; it is replaced when it has been down for brokenAfter, which is %v", s.brokenAfter)
+		result.Actions = []plan.Action{first}
+	}
+	return result
+}
+
+// waitForPerson asks for help when the pods that are down have blocked the update for BrokenAfter.
+func (s steering) waitForPerson() plan.Result {
+	var down []member
+	for _, z := range s.zones {
+		if z.creatable() > 0 {
+			// Known limitation: no object says since when a pod has been missing. So a pod that
+			// Kubernetes cannot create looks like a pod that it is about to create.
+			return plan.Result{}
+		}
+		down = append(down, z.down()...)
+	}
+	if len(down) == 0 {
+		return plan.Result{}
+	}
+	if at := s.stallsAt(s.lastStep()); at.After(s.now) {
+		return plan.Result{Wake: at}
+	}
+	// The likeliest cause is a pod that does not terminate, then one that does not run, and then
+	// the newest pod. Other pods may be down only because they need that one.
+	cause := slices.MaxFunc(down, func(a, b member) int {
+		return cmp.Or(
+			pods.FalseFirst(a.DeletionTimestamp != nil, b.DeletionTimestamp != nil),
+			pods.FalseFirst(pods.RunningSince(a.Pod).IsZero(), pods.RunningSince(b.Pod).IsZero()),
+			a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
+	})
+	return plan.Result{Actions: []plan.Action{s.askAbout(cause)}}
+}
+
+// lastStep returns when a pod was last created, or a StatefulSet was last edited. Without it, a pod
+// that has been ready for months and misses one request would call for a person at once.
+func (s steering) lastStep() (last time.Time) {
+	for _, z := range s.zones {
+		for _, pod := range z.found.replicas {
+			last = pods.Latest(last, pod.CreationTimestamp.Time)
+		}
+		for _, edit := range z.set.ManagedFields {
+			if edit.Subresource != "status" && edit.Time != nil {
+				last = pods.Latest(last, edit.Time.Time)
+			}
+		}
+	}
+	return last
+}
+
+// askAbout tells a person what to do about a pod that blocks the update.
+func (s steering) askAbout(pod member) plan.Wait {
+	z := s.zoneOf[pod.Pod]
+	kubectl := "kubectl -n " + cmp.Or(pod.Namespace, "default")
+	wait := s.waitForPod(z, pod)
+	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
+	// An outdated pod that is newer shows that this update is already a rollback.
+	isNewer := func(other podToDelete) bool { return other.CreationTimestamp.After(pod.CreationTimestamp.Time) }
+	switch {
+	case pod.DeletionTimestamp != nil:
+		advice = fmt.Sprintf("Check its node and its finalizers: %s get pod %s -o yaml", kubectl, pod.Name)
+	case z.isUpdated(pod):
+		if pod.revision != z.set.Status.CurrentRevision && !slices.ContainsFunc(z.outdated, isNewer) {
+			advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: "+
+				"%s rollout undo statefulset/%s", kubectl, z.set.Name)
+		}
+	case !pod.held && !s.facts[pod.Pod].Leader && !z.isStranded(pod) && !s.mayOwnClaims[z] && s.room(z, pod) > 0:
+		advice = fmt.Sprintf("If that lasts, and the application can spare the pod, replace it: %s delete pod %s",
+			kubectl, pod.Name)
+		wait.Delete = wait.Object
+	}
+	wait.For, wait.Reason = plan.WaitPerson, fmt.Sprintf("the update has stalled: %s. %s", wait.Reason, advice)
+	return wait
+}
