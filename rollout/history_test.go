@@ -2,6 +2,7 @@ package rollout_test
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -180,4 +181,30 @@ func TestCleanUpHistory(t *testing.T) {
 		{name: "a status behind its spec proves nothing", d: web(3, keep(1)), sets: four(behind), want: "delete v3"},
 		{name: "a ReplicaSet that is being deleted is not kept", d: web(3, keep(1)), sets: four(vanishing), want: "delete v3"},
 	})
+}
+
+// Empty ReplicaSets beyond revisionHistoryLimit are deleted, the oldest first, when the rollout is
+// complete or paused. During a rollout, all of them stay.
+func TestHistoryLimitProperties(t *testing.T) {
+	for limit := range int32(3) {
+		for _, isPaused := range []bool{false, true} {
+			for current, isComplete := range map[string]bool{"v3 2/2/2": true, "v3 2/1/1": false} {
+				d := web(2)
+				d.Spec.Template, d.Spec.RevisionHistoryLimit, d.Spec.Paused = template("v3"), &limit, isPaused
+				var got, want []string
+				observed := rollout.Observed{ReplicaSets: sets(set("v1 0/0/0"), set("v2 0/0/0"), set(current))}
+				for _, a := range mustPlan(t, d, observed).Actions {
+					if _, deletes := a.(plan.Delete); deletes {
+						got = append(got, a.Target().Name)
+					}
+				}
+				if isComplete || isPaused {
+					want = []string{"web-v1", "web-v2"}[:2-limit]
+				}
+				if !slices.Equal(got, want) {
+					t.Errorf("limit %d, paused %t, %s: %v are deleted, want %v", limit, isPaused, current, got, want)
+				}
+			}
+		}
+	}
 }

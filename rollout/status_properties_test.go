@@ -1,7 +1,6 @@
 package rollout_test
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -10,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
-	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/rollout"
 )
@@ -89,48 +87,5 @@ func checkStatus(t *rapid.T, before, after podCounts) {
 	}
 	if got != after || status.UnavailableReplicas != 5-after.available {
 		t.Fatalf("the status counts %+v and %d unavailable pods, want %+v", got, status.UnavailableReplicas, after)
-	}
-}
-
-// Empty ReplicaSets beyond revisionHistoryLimit are deleted, the oldest first, when the rollout is
-// complete or paused. During a rollout, all of them stay.
-func TestHistoryLimitProperties(t *testing.T) {
-	for limit := range int32(3) {
-		for _, isPaused := range []bool{false, true} {
-			for current, isComplete := range map[string]bool{"v3 2/2/2": true, "v3 2/1/1": false} {
-				d := web(2)
-				d.Spec.Template, d.Spec.RevisionHistoryLimit, d.Spec.Paused = template("v3"), &limit, isPaused
-				var got, want []string
-				observed := rollout.Observed{ReplicaSets: sets(set("v1 0/0/0"), set("v2 0/0/0"), set(current))}
-				for _, a := range mustPlan(t, d, observed).Actions {
-					if _, deletes := a.(plan.Delete); deletes {
-						got = append(got, a.Target().Name)
-					}
-				}
-				if isComplete || isPaused {
-					want = []string{"web-v1", "web-v2"}[:2-limit]
-				}
-				if !slices.Equal(got, want) {
-					t.Errorf("limit %d, paused %t, %s: %v are deleted, want %v", limit, isPaused, current, got, want)
-				}
-			}
-		}
-	}
-}
-
-// A scale-down in proportion leaves D - U available pods, also if two ReplicaSets share them.
-func TestScaleDownProperties(t *testing.T) {
-	for desired := int32(1); desired <= 8; desired++ {
-		before := scaledFor("11", "12")
-		all := sets(set("v0 4/4/4", before), set("v1 4/4/4", before), set("v2 4/0/0", before))
-		available := int32(8)
-		for _, a := range mustPlan(t, web(desired, limits(1, 0)), rollout.Observed{ReplicaSets: all}).Actions {
-			if !plan.Targets(all[2], a) {
-				available += scaledBy(a)
-			}
-		}
-		if available < desired {
-			t.Errorf("%d available pods stay, and %d are desired", available, desired)
-		}
 	}
 }

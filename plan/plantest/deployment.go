@@ -1,10 +1,7 @@
 package plantest
 
 import (
-	"cmp"
 	"encoding/json"
-	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,9 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -104,162 +99,6 @@ func defaultDeployment(obj plan.Object) {
 	}
 }
 
-// drawDeployment draws a Deployment and up to four ReplicaSets around it, in any state of a
-// rollout.
-func drawDeployment(t *rapid.T) Snapshot {
-	d := &appsv1.Deployment{
-		TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: metav1.NamespaceDefault, Name: "web", UID: "uid-of-web", Generation: 3, CreationTimestamp: Past(t, "created"),
-			Annotations: map[string]string{"deployment.kubernetes.io/revision": Pick(t, "revision", "1", "2", "x")},
-		},
-		Spec: appsv1.DeploymentSpec{
-			Replicas:                Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(5)), new(int32(1)), new(int32(0)), nil),
-			MinReadySeconds:         Pick[int32](t, "minReadySeconds", 0, 0, 5),
-			Selector:                selectApp("web"),
-			Template:                drawVersion(t),
-			Strategy:                drawStrategy(t),
-			Paused:                  Rarely(t, "paused", 6),
-			RevisionHistoryLimit:    Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1))),
-			ProgressDeadlineSeconds: Pick(t, "progressDeadlineSeconds", nil, new(int32(60)), new(int32(2147483647))),
-		},
-	}
-	if Rarely(t, "own kind", 6) {
-		d.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Site"}
-	}
-	if Rarely(t, "deleted", 10) {
-		d.DeletionTimestamp, d.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
-	}
-	if rapid.Bool().Draw(t, "status") {
-		drawDeploymentStatus(t, &d.Status)
-	}
-	var others []plan.Object
-	for i := range rapid.IntRange(0, 4).Draw(t, "ReplicaSets") {
-		desired, _, _ := deploymentLimits(d)
-		rs, pods := drawMember(t, fmt.Sprintf("web-%d", i), *metav1.NewControllerRef(d, d.GroupVersionKind()), strconv.Itoa(desired))
-		others = append(others, rs)
-		for _, pod := range pods {
-			others = append(others, pod)
-		}
-	}
-	policy := drawDeploymentPolicy(t)
-	if policy.SurgeOnDrain {
-		for _, name := range []string{"node-1", "node-2", "node-3"} {
-			others = append(others, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{Unschedulable: Rarely(t, "cordoned", 3)}})
-		}
-	}
-	return NewSnapshot(policy, d, others...)
-}
-
-// drawDeploymentPolicy draws the zero Policy, or any combination of policies.
-func drawDeploymentPolicy(t *rapid.T) (policy rollout.Policy) {
-	if rapid.Bool().Draw(t, "as Kubernetes") {
-		return policy
-	}
-	policy.MakeRoomAfter.Duration = Pick(t, "makeRoomAfter", 0, 5*time.Second, time.Minute)
-	policy.AbortOnDeadline = rapid.Bool().Draw(t, "abortOnDeadline")
-	policy.SurgeOnDrain = rapid.Bool().Draw(t, "surgeOnDrain")
-	policy.Partition = Pick(t, "partition", intstr.FromInt32(0), intstr.FromInt32(1), intstr.FromInt32(3), intstr.FromString("50%"))
-	policy.PodReplacementPolicy = Pick(t, "podReplacementPolicy", "", rollout.TerminationStarted, rollout.TerminationComplete)
-	return policy
-}
-
-func drawVersion(t *rapid.T) corev1.PodTemplateSpec {
-	template := webTemplate()
-	template.Spec.Containers[0].Image = Pick(t, "image", "web:1", "web:2", "web:3")
-	return template
-}
-
-func drawStrategy(t *rapid.T) (strategy appsv1.DeploymentStrategy) {
-	switch Pick(t, "strategy", "default", "rolling", "rolling", "rolling", "recreate") {
-	case "rolling":
-		strategy.Type = appsv1.RollingUpdateDeploymentStrategyType
-		strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
-			MaxSurge:       Pick(t, "maxSurge", nil, new(intstr.FromInt32(1)), new(intstr.FromInt32(3)), new(intstr.FromString("50%"))),
-			MaxUnavailable: Pick(t, "maxUnavailable", nil, new(intstr.FromInt32(0)), new(intstr.FromInt32(1)), new(intstr.FromString("50%"))),
-		}
-	case "recreate":
-		strategy.Type = appsv1.RecreateDeploymentStrategyType
-	}
-	return strategy
-}
-
-func drawDeploymentStatus(t *rapid.T, status *appsv1.DeploymentStatus) {
-	count := func(label string, most int32) int32 { return rapid.Int32Range(0, most).Draw(t, label) }
-	status.ObservedGeneration = Pick[int64](t, "status.observedGeneration", 3, 2)
-	status.Replicas = count("status.replicas", 5)
-	status.UpdatedReplicas = count("status.updatedReplicas", status.Replicas)
-	status.ReadyReplicas = count("status.readyReplicas", status.Replicas)
-	status.AvailableReplicas = count("status.availableReplicas", status.ReadyReplicas)
-	status.CollisionCount = Pick(t, "status.collisionCount", nil, new(int32(1)))
-	reason := Pick(t, "reason", "ReplicaSetUpdated", "NewReplicaSetAvailable", "DeploymentPaused", "ProgressDeadlineExceeded")
-	value := corev1.ConditionTrue
-	switch reason {
-	case "DeploymentPaused":
-		value = corev1.ConditionUnknown
-	case "ProgressDeadlineExceeded":
-		value = corev1.ConditionFalse
-	}
-	status.Conditions = []appsv1.DeploymentCondition{{
-		Type: appsv1.DeploymentProgressing, Status: value, Reason: reason,
-		LastUpdateTime: Past(t, "progress"), LastTransitionTime: Past(t, "progressing since"),
-	}}
-}
-
-// drawMember draws a ReplicaSet with some pods. Its status may be older than the pods. But if it
-// knows the spec, no more pods exist than it says or spec.replicas allows.
-func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired string) (*appsv1.ReplicaSet, []*corev1.Pod) {
-	meta := metav1.ObjectMeta{
-		Namespace: metav1.NamespaceDefault, Name: name, UID: types.UID("uid-of-" + name), CreationTimestamp: Past(t, "created"),
-		Labels: map[string]string{"app": "web"}, OwnerReferences: []metav1.OwnerReference{owner},
-	}
-	if Rarely(t, "odd", 4) {
-		meta = DrawMetadata(t, name, owner, map[string]string{"app": "web"})
-	}
-	if Rarely(t, "being deleted", 8) {
-		meta.DeletionTimestamp, meta.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
-	}
-	meta.Generation, meta.Annotations = 4, map[string]string{}
-	if !Rarely(t, "no revision", 5) {
-		meta.Annotations["deployment.kubernetes.io/revision"] = Pick(t, "revision", "1", "2", "3", "x")
-	}
-	if !Rarely(t, "never scaled", 4) {
-		meta.Annotations["deployment.kubernetes.io/desired-replicas"] = Pick(t, "scaled for", desired, desired, desired, "2", "3", "9", "x")
-		meta.Annotations["deployment.kubernetes.io/max-replicas"] = Pick(t, "at most", "3", "4", "6", "1", "0")
-	}
-	rs := &appsv1.ReplicaSet{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"}, ObjectMeta: meta}
-	rs.Spec.Template = drawVersion(t)
-	rs.Spec.Template.Labels["pod-template-hash"] = name
-	rs.Spec.Selector = &metav1.LabelSelector{MatchLabels: rs.Spec.Template.Labels}
-	rs.Spec.Replicas = Pick(t, "replicas", new(int32(2)), new(int32(0)), new(int32(1)), new(int32(3)), new(int32(5)))
-
-	isEmpty := Rarely(t, "of an old revision", 3)
-	pods := DrawPods(t, 3, *metav1.NewControllerRef(rs, rs.GroupVersionKind()), rs.Spec.Template, func(t *rapid.T, _ int, pod *corev1.Pod) {
-		pod.Labels, pod.OwnerReferences = rs.Spec.Template.Labels, []metav1.OwnerReference{*metav1.NewControllerRef(rs, rs.GroupVersionKind())}
-		if isEmpty && pod.DeletionTimestamp == nil {
-			pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(metav1.NewTime(Epoch)), new(int64(30))
-		}
-		if pod.DeletionTimestamp != nil {
-			pod.Spec.NodeName = "node-1" // otherwise it would be gone
-		}
-	})
-	rs.Status = appsv1.ReplicaSetStatus{ObservedGeneration: 4, TerminatingReplicas: Pick(t, "status.terminatingReplicas", new(int32(0)), nil, new(int32(1)))}
-	if isEmpty {
-		rs.Spec.Replicas = new(int32(0))
-		return rs, pods
-	}
-	fewest := int32(0)
-	if Rarely(t, "behind", 4) {
-		rs.Status.ObservedGeneration = 3
-	} else if active := int32(len(generic.Filter(pods, isActive))); active > *rs.Spec.Replicas {
-		fewest = active
-	}
-	rs.Status.Replicas = rapid.Int32Range(fewest, 5).Draw(t, "status.replicas")
-	rs.Status.ReadyReplicas = rapid.Int32Range(0, rs.Status.Replicas).Draw(t, "status.readyReplicas")
-	rs.Status.AvailableReplicas = Pick(t, "status.availableReplicas", rs.Status.ReadyReplicas, rs.Status.ReadyReplicas/2, 0)
-	return rs, pods
-}
-
 func isActive(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && !isFinished(pod) }
 
 // deploymentLimits are D, D + S and D - U.
@@ -320,115 +159,6 @@ func deploymentMembers(s Snapshot) []member {
 	}
 	slices.SortStableFunc(members, func(a, b member) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	return members
-}
-
-// deploymentStep: no more than D + S pods may exist, and at least D - U available pods stay. With
-// the strategy Recreate no new pod is asked for while an old one runs.
-func deploymentStep(before, after Snapshot) error {
-	d := before.Workload.(*appsv1.Deployment)
-	policy, _ := before.Policy.(rollout.Policy)
-	desired, most, least := deploymentLimits(d)
-	if policy.MakeRoomAfter.Duration > 0 && findsNoNode(before, policy.MakeRoomAfter.Duration) {
-		least = min(least, max(0, desired-1))
-	}
-	sizes, mayExist, running := map[types.UID]int{}, 0, 0
-	for _, m := range deploymentMembers(after) {
-		sizes[m.UID] = m.replicas
-		mayExist += max(m.replicas, m.active)
-		running += m.running
-	}
-	// Of the pods that the statuses tell of, those of a ReplicaSet that is being deleted, or has
-	// not observed its size, are not sure.
-	var had, stayed, staying, sure, stillSure int
-	sizesBefore := map[types.UID]int{}
-	for _, m := range deploymentMembers(before) {
-		sizesBefore[m.UID] = m.replicas
-		had += max(m.replicas, m.active)
-		if m.isOrphan && wasRefused(before.Undone, m) {
-			most += max(m.replicas, m.active) // others have taken their places
-		}
-		stayed += keptAvailable(m.Status, m.replicas, m.replicas)
-		staying += keptAvailable(m.Status, m.replicas, sizes[m.UID])
-		if m.DeletionTimestamp == nil && m.Status.ObservedGeneration == m.Generation {
-			sure += keptAvailable(m.Status, m.replicas, m.replicas)
-			stillSure += keptAvailable(m.Status, m.replicas, sizes[m.UID])
-		}
-	}
-	switch {
-	case mayExist > max(had, most):
-		return fmt.Errorf("%d pods may exist, %d before, and D + S is %d", mayExist, had, most)
-	case staying < min(stayed, least):
-		return fmt.Errorf("%d available pods stay, %d before, and D - U is %d", staying, stayed, least)
-	case stillSure < min(sure, least):
-		return fmt.Errorf("%d available pods surely stay, %d before, and D - U is %d", stillSure, sure, least)
-	}
-	if err := cmp.Or(partitionStep(before, after), replacementStep(before, after)); err != nil || d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
-		return err
-	}
-	for _, m := range deploymentMembers(after) {
-		if sameImage(m, d) {
-			if m.replicas > sizesBefore[m.UID] && running > m.running {
-				return fmt.Errorf("%s gets pods while %d others run", m.Name, running-m.running)
-			}
-			break // only the oldest one is the new ReplicaSet
-		}
-	}
-	return nil
-}
-
-// replacementStep: if terminating pods count, they and all others are no more than D + S. The pods
-// that a ReplicaSet still has to delete will terminate.
-func replacementStep(before, after Snapshot) error {
-	if policy, _ := before.Policy.(rollout.Policy); policy.PodReplacementPolicy != rollout.TerminationComplete {
-		return nil
-	}
-	_, most, _ := deploymentLimits(before.Workload.(*appsv1.Deployment))
-	had, has, terminating := 0, 0, 0
-	for _, m := range deploymentMembers(before) {
-		had += m.replicas
-		if m.isOrphan && wasRefused(before.Undone, m) {
-			most += m.replicas + int(m.Status.Replicas)
-			continue // its terminating pods do not count either
-		}
-		if m.Status.ObservedGeneration < m.Generation {
-			most = 0 // it is unknown how many pods will terminate
-		}
-		terminating += max(0, int(m.Status.Replicas)-m.replicas)
-		if m.Status.TerminatingReplicas != nil {
-			terminating += int(*m.Status.TerminatingReplicas)
-		}
-	}
-	for _, m := range deploymentMembers(after) {
-		has += m.replicas
-	}
-	if has > max(had, most-terminating) {
-		return fmt.Errorf("%d pods are desired, %d before, %d terminate, and D + S is %d", has, had, terminating, most)
-	}
-	return nil
-}
-
-// partitionStep: the stable ReplicaSet keeps the pods of the partition, and the new ReplicaSet
-// grows only into what is left. A replacement for a drain comes on top.
-func partitionStep(before, after Snapshot) error {
-	stable, kept := countPartition(before)
-	if kept == 0 {
-		return nil
-	}
-	d := before.Workload.(*appsv1.Deployment)
-	desired, _, _ := deploymentLimits(d)
-	had := map[types.UID]int{}
-	for _, m := range deploymentMembers(before) {
-		had[m.UID] = m.replicas
-	}
-	for _, m := range deploymentMembers(after) {
-		switch most := desired - kept + countReplacements(before); {
-		case m.Name == stable && m.replicas < min(had[m.UID], kept):
-			return fmt.Errorf("%s has %d pods, and the partition keeps %d", m.Name, m.replicas, kept)
-		case m.Name != stable && m.replicas > had[m.UID] && (m.replicas > most || kept == desired):
-			return fmt.Errorf("%s grows to %d pods, and the partition keeps %d of %d", m.Name, m.replicas, kept, desired)
-		}
-	}
-	return nil
 }
 
 // countPartition returns the stable ReplicaSet, and how many pods the partition keeps there. It
@@ -514,19 +244,6 @@ func keptAvailable(status appsv1.ReplicaSetStatus, replicas, size int) int {
 	return max(0, int(status.AvailableReplicas)-deleted)
 }
 
-// deploymentFormulas: in one plan the ReplicaSets grow, or they shrink.
-func deploymentFormulas(_ Snapshot, result workloads.Result) error {
-	more, fewer := 0, 0
-	for _, a := range result.Actions {
-		change := scaledBy(a)
-		more, fewer = more+max(0, change), fewer+max(0, -change)
-	}
-	if more > 0 && fewer > 0 {
-		return fmt.Errorf("%d replicas more and %d fewer in one plan", more, fewer)
-	}
-	return nil
-}
-
 // scaledBy is by how many replicas an action changes a ReplicaSet.
 func scaledBy(a plan.Action) int {
 	switch a := a.(type) {
@@ -558,35 +275,4 @@ func isScaling(s Snapshot) bool {
 
 func hasDeploymentCondition(d *appsv1.Deployment, kind appsv1.DeploymentConditionType) bool {
 	return slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool { return c.Type == kind })
-}
-
-// deploymentGoal: D pods exist and are available, all but the partition are updated, and the status
-// says so. While the Deployment is paused, the status is all.
-func deploymentGoal(s Snapshot) error {
-	d := s.Workload.(*appsv1.Deployment)
-	desired, _, _ := deploymentLimits(d)
-	status := d.Status
-	_, kept := countPartition(s)
-	replacements := countReplacements(s)
-	desired += replacements
-	updated := desired - kept
-	switch {
-	case hasDeploymentCondition(d, "RolloutAborted"):
-		updated = 0
-	case hasDeploymentCondition(d, "RolloutHeld") && replacements > 0: // a replacement may have the old revision
-		updated = min(updated, int(status.UpdatedReplicas))
-	}
-	switch {
-	case d.DeletionTimestamp != nil:
-		return errors.New("the Deployment is being deleted")
-	case slices.ContainsFunc(deploymentMembers(s), func(m member) bool { return m.isOrphan }):
-		return errors.New("a ReplicaSet is to be adopted")
-	case status.ObservedGeneration != d.Generation:
-		return errors.New("the status is out of date")
-	case d.Spec.Paused:
-		return nil
-	case int(status.Replicas) != desired || int(status.UpdatedReplicas) != updated || int(status.AvailableReplicas) != desired:
-		return fmt.Errorf("%d pods exist, %d updated, %d available, %d desired", status.Replicas, status.UpdatedReplicas, status.AvailableReplicas, desired)
-	}
-	return nil
 }

@@ -24,51 +24,6 @@ import (
 // troubles last: an image is missing, pods or ReplicaSets are refused, a node is cordoned. The
 // checks see only pods and conditions, and never what the planner records.
 
-// The policies come in any combination, and the first revision may be broken.
-func TestPromisesInRandomHistories(t *testing.T) {
-	for seed := range uint64(*histories) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			h := drawHistory(seed)
-			h.begin(t, []string{goodImage, missingImage, refusedPods}[h.pick(0, 0, 0, 0, 1, 2)])
-			for range 8 {
-				h.failOnce(h.pick(0, 1))
-				h.randomEvent()
-				h.rest()
-			}
-		})
-	}
-}
-
-// Random histories rarely bring four things together. So each kind of image meets each cordon, then
-// each other event, and a fault in each of the first writes.
-func TestPromisesInAllCombinations(t *testing.T) {
-	events := map[string]func(*history){
-		"scale to 0 and back": (*history).scaleToZeroAndBack,
-		"scale up":            func(h *history) { h.setReplicas(4) },
-		"raise the partition": func(h *history) { h.setPartitionWhileFull(100) },
-	}
-	for _, kind := range imageKinds {
-		for _, cordoned := range []string{"none", "old", "new"} {
-			for name, event := range events {
-				for write := range 2 {
-					t.Run(fmt.Sprintf("%s, cordon %s, %s, write %d", kind, cordoned, name, write), func(t *testing.T) {
-						h := drawHistory(uint64(write))
-						h.replicas, h.surge, h.unavailable, h.percent = 2, 1, 0, 50
-						h.aborts, h.surges, h.lag = true, true, 1500*time.Millisecond
-						h.begin(t, goodImage)
-						h.setImage(h.newImage(kind), minute)
-						h.cordonNodeOf(map[string]string{"old": h.stable, "new": h.current}[cordoned])
-						h.rest()
-						h.failOnce(write)
-						event(h)
-						h.rest()
-					})
-				}
-			}
-		}
-	}
-}
-
 // The name of an image says what is wrong with it.
 const (
 	goodImage    = "good"
@@ -148,8 +103,6 @@ func (h *history) newImage(kind string) string {
 }
 
 func (h *history) is(kind string) bool { return strings.HasPrefix(h.current, kind) }
-
-func imageOf(pod *corev1.PodSpec) string { return pod.Containers[0].Image }
 
 // admit makes the refusals that last.
 func (h *history) admit(obj plan.Object) error {
@@ -291,16 +244,6 @@ func (h *history) setPartitionWhileFull(percent int) {
 	h.isFull = false
 }
 
-// podOf returns a pod of an image, or nil.
-func (s *story) podOf(image string) *corev1.Pod {
-	for _, pod := range sim.List[*corev1.Pod](s.Cluster, "default") {
-		if imageOf(&pod.Spec) == image {
-			return pod
-		}
-	}
-	return nil
-}
-
 func (h *history) cordonNodeOf(image string) {
 	if pod := h.podOf(image); pod != nil {
 		h.setCordon(pod.Spec.NodeName, true)
@@ -358,15 +301,6 @@ func (h *history) observe() (ready, replacements int) {
 		}
 	}
 	return ready, min(replacements, h.replicas, h.surge)
-}
-
-func (s *story) reason(kind appsv1.DeploymentConditionType) string {
-	for _, c := range s.web().Status.Conditions {
-		if c.Type == kind {
-			return c.Reason
-		}
-	}
-	return ""
 }
 
 func (h *history) checkPartitionReached() {

@@ -5,11 +5,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -21,53 +18,6 @@ const (
 	desiredReplicasAnnotation = "deployment.kubernetes.io/desired-replicas"
 	maxReplicasAnnotation     = "deployment.kubernetes.io/max-replicas"
 )
-
-// drawRollout draws up to three ReplicaSets whose statuses are up to date. Sometimes spec.replicas
-// has changed since they were scaled.
-func drawRollout(t *rapid.T, at Snapshot) Snapshot {
-	d := at.Workload.(*appsv1.Deployment)
-	d.Spec.Replicas = new(Pick[int32](t, "replicas", 4, 2, 3, 7, 10, 1, 0))
-	if Rarely(t, "Recreate", 6) {
-		d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}
-	}
-	sizes := rapid.SliceOfN(rapid.SampledFrom([]int32{2, 1, 3, 4, 0, 5}), 1, 3).Draw(t, "sizes")
-	scaledFor := Pick(t, "scaled for", *d.Spec.Replicas, 6)
-	total := int32(0)
-	for _, size := range sizes {
-		total += size
-	}
-	var others []plan.Object
-	for i, size := range sizes {
-		rs := &appsv1.ReplicaSet{ObjectMeta: ownedMeta(fmt.Sprintf("web-%d", i), d, d.Spec.Template.Labels)}
-		rs.TypeMeta, rs.Generation = metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"}, 1
-		rs.CreationTimestamp.Time = rs.CreationTimestamp.Add(time.Duration(i) * time.Minute)
-		rs.Annotations = map[string]string{
-			"deployment.kubernetes.io/revision": strconv.Itoa(i + 1),
-			desiredReplicasAnnotation:           fmt.Sprint(scaledFor),
-			maxReplicasAnnotation:               Pick(t, "at most", fmt.Sprint(total), fmt.Sprint(total), "0", ""),
-		}
-		rs.Spec = appsv1.ReplicaSetSpec{Replicas: &size, Template: *d.Spec.Template.DeepCopy()}
-		if i < len(sizes)-1 || Rarely(t, "no new ReplicaSet", 6) {
-			rs.Spec.Template.Spec.Containers[0].Image = fmt.Sprintf("old:%d", i)
-		} else if Rarely(t, "has all pods", 4) {
-			size, rs.Annotations[desiredReplicasAnnotation] = *d.Spec.Replicas, fmt.Sprint(*d.Spec.Replicas)
-		}
-		rs.Spec.Template.Labels["pod-template-hash"] = rs.Name
-		rs.Spec.Selector = &metav1.LabelSelector{MatchLabels: rs.Spec.Template.Labels}
-		pods := max(0, size+Pick[int32](t, "more pods than desired", 0, 0, 0, 0, -1, 1))
-		ready := max(0, pods-Pick[int32](t, "not ready", 0, 0, 0, 1, 2, 9))
-		rs.Status = appsv1.ReplicaSetStatus{
-			ObservedGeneration: 1, Replicas: pods, ReadyReplicas: ready, AvailableReplicas: ready,
-			TerminatingReplicas: new(Pick[int32](t, "terminating", 0, 0, 1)),
-		}
-		others = append(others, rs)
-		if ready > 0 && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType { // its bound counts pods
-			others = append(others, podIn(available, rs.Name+"-0", "node-1", rs, rs.Spec.Template))
-		}
-	}
-	policy := rollout.Policy{PodReplacementPolicy: Pick(t, "podReplacementPolicy", "", "", rollout.TerminationComplete)}
-	return NewSnapshot(policy, d, others...)
-}
 
 // resizing is what a plan does to the ReplicaSets of a Deployment.
 type resizing struct {

@@ -1,0 +1,221 @@
+package plantest
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/rollout"
+)
+
+// drawDeployment draws a Deployment and up to four ReplicaSets around it, in any state of a
+// rollout.
+func drawDeployment(t *rapid.T) Snapshot {
+	d := &appsv1.Deployment{
+		TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: metav1.NamespaceDefault, Name: "web", UID: "uid-of-web", Generation: 3, CreationTimestamp: Past(t, "created"),
+			Annotations: map[string]string{"deployment.kubernetes.io/revision": Pick(t, "revision", "1", "2", "x")},
+		},
+		Spec: appsv1.DeploymentSpec{
+			Replicas:                Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(5)), new(int32(1)), new(int32(0)), nil),
+			MinReadySeconds:         Pick[int32](t, "minReadySeconds", 0, 0, 5),
+			Selector:                selectApp("web"),
+			Template:                drawVersion(t),
+			Strategy:                drawStrategy(t),
+			Paused:                  Rarely(t, "paused", 6),
+			RevisionHistoryLimit:    Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1))),
+			ProgressDeadlineSeconds: Pick(t, "progressDeadlineSeconds", nil, new(int32(60)), new(int32(2147483647))),
+		},
+	}
+	if Rarely(t, "own kind", 6) {
+		d.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Site"}
+	}
+	if Rarely(t, "deleted", 10) {
+		d.DeletionTimestamp, d.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
+	}
+	if rapid.Bool().Draw(t, "status") {
+		drawDeploymentStatus(t, &d.Status)
+	}
+	var others []plan.Object
+	for i := range rapid.IntRange(0, 4).Draw(t, "ReplicaSets") {
+		desired, _, _ := deploymentLimits(d)
+		rs, pods := drawMember(t, fmt.Sprintf("web-%d", i), *metav1.NewControllerRef(d, d.GroupVersionKind()), strconv.Itoa(desired))
+		others = append(others, rs)
+		for _, pod := range pods {
+			others = append(others, pod)
+		}
+	}
+	policy := drawDeploymentPolicy(t)
+	if policy.SurgeOnDrain {
+		for _, name := range []string{"node-1", "node-2", "node-3"} {
+			others = append(others, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{Unschedulable: Rarely(t, "cordoned", 3)}})
+		}
+	}
+	return NewSnapshot(policy, d, others...)
+}
+
+// drawDeploymentPolicy draws the zero Policy, or any combination of policies.
+func drawDeploymentPolicy(t *rapid.T) (policy rollout.Policy) {
+	if rapid.Bool().Draw(t, "as Kubernetes") {
+		return policy
+	}
+	policy.MakeRoomAfter.Duration = Pick(t, "makeRoomAfter", 0, 5*time.Second, time.Minute)
+	policy.AbortOnDeadline = rapid.Bool().Draw(t, "abortOnDeadline")
+	policy.SurgeOnDrain = rapid.Bool().Draw(t, "surgeOnDrain")
+	policy.Partition = Pick(t, "partition", intstr.FromInt32(0), intstr.FromInt32(1), intstr.FromInt32(3), intstr.FromString("50%"))
+	policy.PodReplacementPolicy = Pick(t, "podReplacementPolicy", "", rollout.TerminationStarted, rollout.TerminationComplete)
+	return policy
+}
+
+func drawVersion(t *rapid.T) corev1.PodTemplateSpec {
+	template := webTemplate()
+	template.Spec.Containers[0].Image = Pick(t, "image", "web:1", "web:2", "web:3")
+	return template
+}
+
+func drawStrategy(t *rapid.T) (strategy appsv1.DeploymentStrategy) {
+	switch Pick(t, "strategy", "default", "rolling", "rolling", "rolling", "recreate") {
+	case "rolling":
+		strategy.Type = appsv1.RollingUpdateDeploymentStrategyType
+		strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
+			MaxSurge:       Pick(t, "maxSurge", nil, new(intstr.FromInt32(1)), new(intstr.FromInt32(3)), new(intstr.FromString("50%"))),
+			MaxUnavailable: Pick(t, "maxUnavailable", nil, new(intstr.FromInt32(0)), new(intstr.FromInt32(1)), new(intstr.FromString("50%"))),
+		}
+	case "recreate":
+		strategy.Type = appsv1.RecreateDeploymentStrategyType
+	}
+	return strategy
+}
+
+func drawDeploymentStatus(t *rapid.T, status *appsv1.DeploymentStatus) {
+	count := func(label string, most int32) int32 { return rapid.Int32Range(0, most).Draw(t, label) }
+	status.ObservedGeneration = Pick[int64](t, "status.observedGeneration", 3, 2)
+	status.Replicas = count("status.replicas", 5)
+	status.UpdatedReplicas = count("status.updatedReplicas", status.Replicas)
+	status.ReadyReplicas = count("status.readyReplicas", status.Replicas)
+	status.AvailableReplicas = count("status.availableReplicas", status.ReadyReplicas)
+	status.CollisionCount = Pick(t, "status.collisionCount", nil, new(int32(1)))
+	reason := Pick(t, "reason", "ReplicaSetUpdated", "NewReplicaSetAvailable", "DeploymentPaused", "ProgressDeadlineExceeded")
+	value := corev1.ConditionTrue
+	switch reason {
+	case "DeploymentPaused":
+		value = corev1.ConditionUnknown
+	case "ProgressDeadlineExceeded":
+		value = corev1.ConditionFalse
+	}
+	status.Conditions = []appsv1.DeploymentCondition{{
+		Type: appsv1.DeploymentProgressing, Status: value, Reason: reason,
+		LastUpdateTime: Past(t, "progress"), LastTransitionTime: Past(t, "progressing since"),
+	}}
+}
+
+// drawMember draws a ReplicaSet with some pods. Its status may be older than the pods. But if it
+// knows the spec, no more pods exist than it says or spec.replicas allows.
+func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired string) (*appsv1.ReplicaSet, []*corev1.Pod) {
+	meta := metav1.ObjectMeta{
+		Namespace: metav1.NamespaceDefault, Name: name, UID: types.UID("uid-of-" + name), CreationTimestamp: Past(t, "created"),
+		Labels: map[string]string{"app": "web"}, OwnerReferences: []metav1.OwnerReference{owner},
+	}
+	if Rarely(t, "odd", 4) {
+		meta = DrawMetadata(t, name, owner, map[string]string{"app": "web"})
+	}
+	if Rarely(t, "being deleted", 8) {
+		meta.DeletionTimestamp, meta.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
+	}
+	meta.Generation, meta.Annotations = 4, map[string]string{}
+	if !Rarely(t, "no revision", 5) {
+		meta.Annotations["deployment.kubernetes.io/revision"] = Pick(t, "revision", "1", "2", "3", "x")
+	}
+	if !Rarely(t, "never scaled", 4) {
+		meta.Annotations["deployment.kubernetes.io/desired-replicas"] = Pick(t, "scaled for", desired, desired, desired, "2", "3", "9", "x")
+		meta.Annotations["deployment.kubernetes.io/max-replicas"] = Pick(t, "at most", "3", "4", "6", "1", "0")
+	}
+	rs := &appsv1.ReplicaSet{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"}, ObjectMeta: meta}
+	rs.Spec.Template = drawVersion(t)
+	rs.Spec.Template.Labels["pod-template-hash"] = name
+	rs.Spec.Selector = &metav1.LabelSelector{MatchLabels: rs.Spec.Template.Labels}
+	rs.Spec.Replicas = Pick(t, "replicas", new(int32(2)), new(int32(0)), new(int32(1)), new(int32(3)), new(int32(5)))
+
+	isEmpty := Rarely(t, "of an old revision", 3)
+	pods := DrawPods(t, 3, *metav1.NewControllerRef(rs, rs.GroupVersionKind()), rs.Spec.Template, func(t *rapid.T, _ int, pod *corev1.Pod) {
+		pod.Labels, pod.OwnerReferences = rs.Spec.Template.Labels, []metav1.OwnerReference{*metav1.NewControllerRef(rs, rs.GroupVersionKind())}
+		if isEmpty && pod.DeletionTimestamp == nil {
+			pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(metav1.NewTime(Epoch)), new(int64(30))
+		}
+		if pod.DeletionTimestamp != nil {
+			pod.Spec.NodeName = "node-1" // otherwise it would be gone
+		}
+	})
+	rs.Status = appsv1.ReplicaSetStatus{ObservedGeneration: 4, TerminatingReplicas: Pick(t, "status.terminatingReplicas", new(int32(0)), nil, new(int32(1)))}
+	if isEmpty {
+		rs.Spec.Replicas = new(int32(0))
+		return rs, pods
+	}
+	fewest := int32(0)
+	if Rarely(t, "behind", 4) {
+		rs.Status.ObservedGeneration = 3
+	} else if active := int32(len(generic.Filter(pods, isActive))); active > *rs.Spec.Replicas {
+		fewest = active
+	}
+	rs.Status.Replicas = rapid.Int32Range(fewest, 5).Draw(t, "status.replicas")
+	rs.Status.ReadyReplicas = rapid.Int32Range(0, rs.Status.Replicas).Draw(t, "status.readyReplicas")
+	rs.Status.AvailableReplicas = Pick(t, "status.availableReplicas", rs.Status.ReadyReplicas, rs.Status.ReadyReplicas/2, 0)
+	return rs, pods
+}
+
+// drawRollout draws up to three ReplicaSets whose statuses are up to date. Sometimes spec.replicas
+// has changed since they were scaled.
+func drawRollout(t *rapid.T, at Snapshot) Snapshot {
+	d := at.Workload.(*appsv1.Deployment)
+	d.Spec.Replicas = new(Pick[int32](t, "replicas", 4, 2, 3, 7, 10, 1, 0))
+	if Rarely(t, "Recreate", 6) {
+		d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}
+	}
+	sizes := rapid.SliceOfN(rapid.SampledFrom([]int32{2, 1, 3, 4, 0, 5}), 1, 3).Draw(t, "sizes")
+	scaledFor := Pick(t, "scaled for", *d.Spec.Replicas, 6)
+	total := int32(0)
+	for _, size := range sizes {
+		total += size
+	}
+	var others []plan.Object
+	for i, size := range sizes {
+		rs := &appsv1.ReplicaSet{ObjectMeta: ownedMeta(fmt.Sprintf("web-%d", i), d, d.Spec.Template.Labels)}
+		rs.TypeMeta, rs.Generation = metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"}, 1
+		rs.CreationTimestamp.Time = rs.CreationTimestamp.Add(time.Duration(i) * time.Minute)
+		rs.Annotations = map[string]string{
+			"deployment.kubernetes.io/revision": strconv.Itoa(i + 1),
+			desiredReplicasAnnotation:           fmt.Sprint(scaledFor),
+			maxReplicasAnnotation:               Pick(t, "at most", fmt.Sprint(total), fmt.Sprint(total), "0", ""),
+		}
+		rs.Spec = appsv1.ReplicaSetSpec{Replicas: &size, Template: *d.Spec.Template.DeepCopy()}
+		if i < len(sizes)-1 || Rarely(t, "no new ReplicaSet", 6) {
+			rs.Spec.Template.Spec.Containers[0].Image = fmt.Sprintf("old:%d", i)
+		} else if Rarely(t, "has all pods", 4) {
+			size, rs.Annotations[desiredReplicasAnnotation] = *d.Spec.Replicas, fmt.Sprint(*d.Spec.Replicas)
+		}
+		rs.Spec.Template.Labels["pod-template-hash"] = rs.Name
+		rs.Spec.Selector = &metav1.LabelSelector{MatchLabels: rs.Spec.Template.Labels}
+		pods := max(0, size+Pick[int32](t, "more pods than desired", 0, 0, 0, 0, -1, 1))
+		ready := max(0, pods-Pick[int32](t, "not ready", 0, 0, 0, 1, 2, 9))
+		rs.Status = appsv1.ReplicaSetStatus{
+			ObservedGeneration: 1, Replicas: pods, ReadyReplicas: ready, AvailableReplicas: ready,
+			TerminatingReplicas: new(Pick[int32](t, "terminating", 0, 0, 1)),
+		}
+		others = append(others, rs)
+		if ready > 0 && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType { // its bound counts pods
+			others = append(others, podIn(available, rs.Name+"-0", "node-1", rs, rs.Spec.Template))
+		}
+	}
+	policy := rollout.Policy{PodReplacementPolicy: Pick(t, "podReplacementPolicy", "", "", rollout.TerminationComplete)}
+	return NewSnapshot(policy, d, others...)
+}

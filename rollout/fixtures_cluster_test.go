@@ -1,0 +1,243 @@
+package rollout_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
+	"github.com/kubeplan/kubeplan/plan/why"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/replicaset"
+	"github.com/kubeplan/kubeplan/rollout"
+)
+
+// story is a simulated cluster with the Deployment web. Its policy is in the annotation. The pods
+// of an image that begins with "bad" never start.
+type story struct {
+	*sim.Cluster
+	t       *testing.T
+	created map[string]int // pods by image
+	log     []string
+}
+
+// emptyStory has no Deployment yet.
+func emptyStory(t *testing.T, nodes int) *story {
+	s := &story{Cluster: sim.New(sim.Options{Nodes: nodes}), t: t, created: map[string]int{}}
+	for _, kind := range workloads.All()[:2] {
+		s.AddHost(kind)
+	}
+	s.SetImage("", components.Behavior{Ready: 10 * time.Second, Stop: 2 * time.Second})
+	s.SetImage("crash", components.Behavior{Run: 5 * time.Second, ExitCodes: []int32{1}})
+	s.OnWrite(func(w sim.Write) {
+		if pod, isPod := w.After.(*corev1.Pod); isPod && w.Before == nil {
+			s.created[pod.Spec.Containers[0].Image]++
+		}
+	})
+	return s
+}
+
+// begin runs the image v1 with the default strategy.
+func begin(t *testing.T, nodes int, replicas int32, policy string, edits ...editDeployment) *story {
+	s := emptyStory(t, nodes)
+	d := web(replicas)
+	d.ObjectMeta = metav1.ObjectMeta{Namespace: "default", Name: "web", Annotations: map[string]string{workloads.PolicyAnnotation: policy}}
+	d.Spec.Template, d.Spec.Strategy = template("v1"), appsv1.DeploymentStrategy{}
+	for _, edit := range edits {
+		edit(d)
+	}
+	_, err := s.Create(d)
+	s.must(err)
+	s.Advance(2 * time.Minute)
+	clear(s.created)
+	return s
+}
+
+func (s *story) must(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *story) web() *appsv1.Deployment {
+	d, err := sim.Get[*appsv1.Deployment](s.Cluster, "default", "web")
+	s.must(err)
+	return d
+}
+
+func (s *story) edit(what string, wait time.Duration, change editDeployment) {
+	s.must(sim.Edit(s.Cluster, "default", "web", change))
+	s.Advance(wait)
+	s.log = append(s.log, fmt.Sprintf("%s, %s later: %s", what, wait, s.pods()))
+}
+
+func (s *story) image(image string, wait time.Duration) {
+	if strings.HasPrefix(image, "bad") {
+		s.SetImage(image, components.Behavior{Missing: true})
+	}
+	s.edit("image "+image, wait, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = image })
+}
+
+func (s *story) scale(replicas int32, wait time.Duration) {
+	s.edit(fmt.Sprint("scale ", replicas), wait, func(d *appsv1.Deployment) { d.Spec.Replicas = &replicas })
+}
+
+func (s *story) policy(policy string, wait time.Duration) {
+	s.edit("policy "+policy, wait, func(d *appsv1.Deployment) { d.Annotations[workloads.PolicyAnnotation] = policy })
+}
+
+func (s *story) pause(isPaused bool, wait time.Duration) {
+	s.edit(fmt.Sprint("paused ", isPaused), wait, func(d *appsv1.Deployment) { d.Spec.Paused = isPaused })
+}
+
+// count counts the pods that are not being deleted, by image.
+func (s *story) count() map[string]int {
+	count := map[string]int{}
+	for _, pod := range sim.List[*corev1.Pod](s.Cluster, "default") {
+		if pod.DeletionTimestamp == nil {
+			count[pod.Spec.Containers[0].Image]++
+		}
+	}
+	return count
+}
+
+// pods tells the pods as "v1:3 v2:1".
+func (s *story) pods() string { return tell(s.count()) }
+
+func tell(count map[string]int) string {
+	var words []string
+	for _, image := range slices.Sorted(maps.Keys(count)) {
+		if count[image] > 0 {
+			words = append(words, fmt.Sprintf("%s:%d", image, count[image]))
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+func (s *story) expect(what, got, want string) {
+	s.t.Helper()
+	if got != want {
+		s.t.Fatalf("%s: got %q, want %q, after\n%s", what, got, want, strings.Join(s.log, "\n"))
+	}
+}
+
+func (s *story) has(want string) {
+	s.t.Helper()
+	s.expect("pods", s.pods(), want)
+}
+
+// says checks the answer of why, as "Stuck RolloutAborted", and a part of its text.
+func (s *story) says(want, part string) {
+	s.t.Helper()
+	var objects []plan.Object
+	state := s.State()
+	for _, kind := range state.Kinds() {
+		objects = append(objects, state.List(kind, "")...)
+	}
+	answer := why.Explain(snapshot.New(s.Now(), objects...), plan.RefTo(s.web()))
+	s.expect(answer.String(), strings.TrimSpace(fmt.Sprint(answer.State, " ", answer.Reason)), want)
+	if !strings.Contains(answer.String(), part) {
+		s.t.Errorf("the answer lacks %q:\n%s", part, answer)
+	}
+}
+
+// reports checks the conditions of policies, and how often their events were recorded.
+func (s *story) reports(want string) {
+	s.t.Helper()
+	count := map[string]int{}
+	for _, c := range s.web().Status.Conditions {
+		if strings.HasPrefix(string(c.Type), "Rollout") {
+			count[string(c.Type)+"/"+c.Reason]++
+		}
+	}
+	for _, event := range sim.List[*corev1.Event](s.Cluster, "default") {
+		if strings.HasPrefix(event.Reason, "Rollout") {
+			count["event "+event.Reason] += int(max(1, event.Count))
+		}
+	}
+	s.expect("conditions and events", tell(count), want)
+}
+
+// drain drains the node of a pod of an image, with a budget that allows no gap.
+func (s *story) drain(image string) {
+	s.t.Helper()
+	_, _ = s.Create(&policyv1.PodDisruptionBudget{ // it may exist already
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
+		Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(0)), Selector: s.web().Spec.Selector},
+	})
+	s.Advance(time.Second)
+	pods := sim.List[*corev1.Pod](s.Cluster, "default")
+	node := pods[slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.Containers[0].Image == image })].Spec.NodeName
+	s.must(sim.Edit(s.Cluster, "", node, func(n *corev1.Node) { n.Spec.Unschedulable = true }))
+	s.log = append(s.log, "drain "+node)
+	for range 100 {
+		pods = slices.DeleteFunc(sim.List[*corev1.Pod](s.Cluster, "default"), func(pod *corev1.Pod) bool { return pod.Spec.NodeName != node })
+		for _, pod := range pods {
+			_ = s.RequestEviction("default", pod.Name) // the budget may refuse
+		}
+		if s.Advance(15 * time.Second); len(pods) == 0 {
+			s.Advance(time.Minute)
+			s.must(sim.Edit(s.Cluster, "", node, func(n *corev1.Node) { n.Spec.Unschedulable = false }))
+			return
+		}
+	}
+	s.expect("the drain", "does not end", "ends")
+}
+
+// updated is a cluster with a Deployment whose image changes from v1 to v2.
+func updated(t *testing.T, nodes int, d *appsv1.Deployment, policy rollout.Policy) *sim.Cluster {
+	t.Helper()
+	c := sim.New(sim.Options{Nodes: nodes})
+	c.AddHost(workloads.Deployment(policy))
+	c.AddHost(workloads.ReplicaSet(replicaset.Policy{}))
+	d.ResourceVersion, d.Spec.Template.Spec.Containers[0].Image = "", "v1"
+	if _, err := c.Create(d); err != nil {
+		t.Fatal(err)
+	}
+	c.Advance(time.Minute)
+	if err := sim.Edit(c, "default", "web", func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "v2" }); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func isDone(t *testing.T, c *sim.Cluster) bool {
+	t.Helper()
+	d, err := sim.Get[*appsv1.Deployment](c, "default", "web")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return workloads.Status(d).Done
+}
+
+// podOf returns a pod of an image, or nil.
+func (s *story) podOf(image string) *corev1.Pod {
+	for _, pod := range sim.List[*corev1.Pod](s.Cluster, "default") {
+		if imageOf(&pod.Spec) == image {
+			return pod
+		}
+	}
+	return nil
+}
+
+func (s *story) reason(kind appsv1.DeploymentConditionType) string {
+	for _, c := range s.web().Status.Conditions {
+		if c.Type == kind {
+			return c.Reason
+		}
+	}
+	return ""
+}

@@ -1,0 +1,290 @@
+package rollout_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/rollout"
+)
+
+func TestLifeOfACanary(t *testing.T) {
+	s := begin(t, 3, 20, "partition: 90%", func(d *appsv1.Deployment) { d.Spec.RevisionHistoryLimit = new(int32(0)) })
+	s.image("v2", 60*minute)
+	s.has("v1:18 v2:2")
+	s.reports("RolloutHeld/PartitionReached:1 event RolloutHeld:1")
+	s.says("Done", "is held at its partition: 2 of 20 pods are updated")
+	clear(s.created)
+	s.scale(21, minute)
+	s.pause(true, minute)
+	s.expect("created", tell(s.created), "v1:1")
+	s.says("Stuck Paused", "rollout resume")
+	s.scale(0, minute)
+	s.scale(10, minute)
+	s.has("v1:10")
+	s.pause(false, minute)
+	s.has("v1:9 v2:1")
+	s.scale(2, minute)
+	s.says("Stuck RolloutHeld", "the new revision does not run")
+	s.scale(10, minute)
+	s.policy("partition: 50%", 5*minute)
+	s.has("v1:5 v2:5")
+	s.policy("partition: 80%", 5*minute)
+	s.has("v1:8 v2:2")
+	s.policy("partition: 0", 5*minute)
+	s.has("v2:10")
+	s.says("Done", "is rolled out")
+	s.policy("partition: 90%", 5*minute)
+	s.has("v2:10")
+	s.image("v3", 5*minute)
+	s.has("v2:9 v3:1")
+}
+
+func TestScaleUpOfACanary(t *testing.T) {
+	s := begin(t, 3, 4, "partition: 2")
+	s.image("bad", 5*minute)
+	s.scale(20, 30*minute)
+	s.has("bad:10 v1:15")
+	s.image("v2", 5*minute)
+	s.has("v1:2 v2:18")
+	clear(s.created)
+	s.scale(30, 5*minute) // a canary that works gets its share at once
+	s.expect("created", tell(s.created), "v2:10")
+}
+
+// The new pods are fine, so why has to look at the old ones.
+func TestBrokenStablePodsHoldARollout(t *testing.T) {
+	s := begin(t, 3, 4, "partition: 50%", func(d *appsv1.Deployment) {
+		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0))}
+	})
+	s.image("v2", 5*minute)
+	for _, pod := range sim.List[*corev1.Pod](s.Cluster, "default") {
+		if pod.Spec.Containers[0].Image == "v1" {
+			s.must(s.SetPodReady("default", pod.Name, false))
+		}
+	}
+	s.image("v3", 30*minute)
+	s.has("v1:2 v2:2 v3:1")
+	s.says("Stuck PodNotReady", "")
+}
+
+// The partition is raised to back out, and the stable revision gets no more pods.
+func TestCanaryThatCannotShrink(t *testing.T) {
+	s := begin(t, 3, 4, "partition: 1", limits(1, 0))
+	s.image("v2", 10*minute)
+	s.Fail(sim.Fault{Host: "replicaset", Verb: "create", Answer: apiserver.OverQuota})
+	s.policy("partition: 3", 60*minute)
+	s.has("v1:1 v2:3")
+	s.reports("event RolloutHeld:1")
+	observed := rollout.Observed{Now: s.Now(), ReplicaSets: sim.List[*appsv1.ReplicaSet](s.Cluster, "default")}
+	result, err := rollout.Plan(s.web(), observed, rollout.Policy{Partition: intstr.FromInt32(3)})
+	s.must(err)
+	if wait := fmt.Sprint(result.Actions); !strings.Contains(wait, "1 of its 2 pods are available: pods") {
+		t.Errorf("the plan does not name the refused stable pod: %s", wait)
+	}
+	s.ClearFaults()
+	s.Advance(30 * minute)
+	s.has("v1:3 v2:1")
+	s.reports("RolloutHeld/PartitionReached:1 event RolloutHeld:2")
+}
+
+func TestPartition(t *testing.T) {
+	policy := rollout.Policy{Partition: intstr.FromInt32(8)}
+	runPolicies(t, []policyTest{
+		{name: "a canary begins with the surge", d: web(10), sets: sets(set("v1 10/10/10")), policy: policy, want: "create 1", without: "create 1"},
+		{name: "no more new pods than there should be", d: web(10, limits(5, 0)), sets: sets(set("v1 10/10/10")), policy: policy, want: "create 2", without: "create 5"},
+		{name: "old pods go for the new ones", d: web(10, limits(5, 0)), sets: sets(set("v1 10/10/10"), set("v2 2/2/2")), policy: policy, want: "annotate v2, v1 10->8", without: "v2 2->5"},
+		{name: "the others stay", d: web(10), sets: sets(set("v1 8/8/8"), set("v2 2/2/2")), policy: policy, want: "annotate v2", without: "v2 2->3"},
+		{name: "even if they are broken", d: web(10), sets: sets(set("v1 8/0/0"), set("v2 2/2/2")), policy: policy, want: "annotate v2", without: "v2 2->3"},
+		{name: "an earlier canary goes first", d: web(10, limits(0, 2)), sets: sets(set("v0 8/8/8"), set("v1 2/2/2"), set("v2 0/0/0")), policy: policy, want: "annotate v2, v1 2->0", without: "v0 8->6"},
+		{name: "an undo replaces all pods", d: web(10, limits(2, 0)), sets: sets(set("v3 2/2/2"), set("v2 10/10/10")), policy: policy, want: "annotate v2, v3 2->0", without: "annotate v2, v3 2->0"},
+		{name: "the first ReplicaSet gets all pods", d: web(10), policy: policy, want: "create 10", without: "create 10"},
+		{name: "scaling down spares the old pods", d: web(8), sets: sets(set("v1 8/8/8"), set("v2 2/2/2")), policy: policy, want: "v2 2->0", without: "v1 8->5"},
+		{name: "Recreate has no partition", d: web(10, recreate), sets: sets(set("v1 10/10/10")), policy: policy, want: "v1 10->0", without: "v1 10->0"},
+	})
+}
+
+// A policy lets other ReplicaSets go first after a refused scale-up, and then tries it again.
+func TestRefusedScaleUp(t *testing.T) {
+	canary := set("v2 1/1/1", func(rs *appsv1.ReplicaSet) {
+		rs.Annotations["kubeplan.io/rollout"] = `{"revision":2,"stable":"web-v1"}`
+	})
+	refused := plan.Undone{Action: plan.Update{Before: canary, After: canary}, Refusal: &metav1.Status{Code: 403}}
+	for stable, want := range map[string]string{"v1 7/7/7": "v1 7->8", "v1 9/9/9": "v1 9->8", "v1 8/8/8": "v2 1->2"} {
+		observed := rollout.Observed{Now: now, ReplicaSets: sets(set(stable), canary), Undone: []plan.Undone{refused}}
+		result, err := rollout.Plan(web(10), observed, rollout.Policy{Partition: intstr.FromInt32(8)})
+		if got := summary(result.Actions); err != nil || got != want {
+			t.Errorf("beside %s: got %q, %v, want %q", stable, got, err, want)
+		}
+	}
+}
+
+// One pod in ten gets the new image, however often the Deployment is scaled.
+func TestCanary(t *testing.T) {
+	c := updated(t, 1, web(10), rollout.Policy{Partition: intstr.FromString("90%")})
+	expect := func(when string, want map[string]int) {
+		t.Helper()
+		c.Advance(time.Minute)
+		got := map[string]int{}
+		for _, pod := range sim.List[*corev1.Pod](c, "default") {
+			got[pod.Spec.Containers[0].Image]++
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", when, diff)
+		}
+	}
+	edit := func(change editDeployment) {
+		t.Helper()
+		if err := sim.Edit(c, "default", "web", change); err != nil {
+			t.Fatal(err)
+		}
+	}
+	scale := func(replicas int32) { edit(func(d *appsv1.Deployment) { d.Spec.Replicas = &replicas }) }
+	expect("after the update", map[string]int{"v1": 9, "v2": 1})
+	for _, replicas := range []int32{2, 1, 20, 5} {
+		scale(replicas)
+		c.Advance(time.Minute)
+	}
+	scale(10)
+	expect("after scaling", map[string]int{"v1": 9, "v2": 1})
+	edit(func(d *appsv1.Deployment) { d.Spec.Template = template("v3") })
+	expect("after another update", map[string]int{"v1": 9, "v3": 1})
+	d, err := sim.Get[*appsv1.Deployment](c, "default", "web")
+	if err != nil || workloads.Status(d).Err != nil {
+		t.Errorf("a canary that waits is no failed rollout: %+v, %v", d.Status.Conditions, err)
+	}
+	edit(func(d *appsv1.Deployment) { d.Spec.Template = template("v1") })
+	expect("after an undo", map[string]int{"v1": 10})
+}
+
+// After a scale-up, the stable revision provides the minimum availability that a canary does not.
+func TestScaleUpProperties(t *testing.T) {
+	for _, policy := range []string{
+		"partition: 1", "partition: 4", "partition: 50%", "{partition: 2, podReplacementPolicy: TerminationComplete}",
+	} {
+		for working := range 2 { // how many pods of the canary become ready
+			for _, replicas := range []int32{5, 12} {
+				s := begin(t, 3, 4, policy, limits(2, 0))
+				started := 0
+				s.OnNewPod(func(pod *corev1.Pod) {
+					if imageOf(&pod.Spec) == "v2" {
+						if started++; started > working {
+							pod.Spec.NodeSelector = map[string]string{"typo": "yes"}
+						}
+					}
+				})
+				s.image("v2", 5*minute)
+				s.must(s.Delete(plan.RefTo(s.podOf("v1")), metav1.DeleteOptions{})) // it takes room while it terminates
+				s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: 1, Answer: apiserver.OverQuota})
+				s.scale(replicas, 5*minute)
+				if status := s.web().Status; status.AvailableReplicas < replicas || status.Replicas > replicas+2 {
+					t.Errorf("%s: %d pods are available after\n%s",
+						policy, status.AvailableReplicas, strings.Join(s.log, "\n"))
+				}
+			}
+		}
+	}
+}
+
+// The annotations of the canary do not always show a scale-up, and the canary may not exist yet.
+func TestScaleUpWithBrokenTemplateProperties(t *testing.T) {
+	histories := map[string]func(s *story){
+		"the canary is tried again": func(s *story) {
+			s.image("bad", minute)
+			s.image("v1", 5*minute)
+			s.scale(6, 5*minute)
+		},
+		"the host crashes in a scale-down": func(s *story) {
+			s.image("bad", 5*minute)
+			s.Crash(sim.Crash{Host: "deployment", After: 1, Down: 5 * minute})
+			s.scale(8, minute)
+		},
+		"the scale-up is refused once": func(s *story) {
+			s.scale(6, 5*minute)
+			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Kind: "ReplicaSet", Times: 1, Answer: apiserver.OverQuota})
+		},
+		"there are no pods": func(s *story) { s.scale(0, 5*minute) },
+	}
+	for name, before := range histories {
+		t.Run(name, func(t *testing.T) {
+			s := begin(t, 3, 20, "partition: 2", limits(5, 5))
+			s.SetImage("bad", components.Behavior{Missing: true})
+			before(s)
+			s.must(sim.Edit(s.Cluster, "default", "web", func(d *appsv1.Deployment) {
+				d.Spec.Replicas, d.Spec.Template = new(int32(20)), template("bad")
+			}))
+			s.Advance(30 * minute)
+			s.has("bad:10 v1:15")
+		})
+	}
+}
+
+// If the scale-up of the stable revision is refused, the canary is created first. There may be room
+// for all its pods.
+func TestRefusedScaleUpWithBrokenTemplateProperties(t *testing.T) {
+	scaleUps{
+		partitions: []string{"1", "4", "25%", "50%", "75%"},
+		replicas:   []int32{5, 8, 12},
+		surges:     []int{1, 2, 8},
+		refusals:   []int{1, 2, 3},
+	}.check(t)
+}
+
+// The pods of an earlier canary count as available, so the stable revision may need no more than
+// its share. A broken canary must not take that room while the scale-up is refused.
+func TestRefusedScaleUpBesideEarlierCanaryProperties(t *testing.T) {
+	scaleUps{
+		images:     []string{"good", "bad"},
+		partitions: []string{"2", "25%", "50%", "75%"},
+		replicas:   []int32{5, 6, 8},
+		surges:     []int{1, 2},
+		refusals:   []int{0, 1, 2},
+	}.check(t)
+}
+
+// scaleUps are edits that scale up a Deployment of 4 pods, and give it the image "bad".
+type scaleUps struct {
+	images           []string // are set one after the other, before the edit
+	partitions       []string
+	replicas         []int32
+	surges, refusals []int
+}
+
+// check tries all combinations. In each, all replicas must become available.
+func (u scaleUps) check(t *testing.T) {
+	for _, partition := range u.partitions {
+		for _, replicas := range u.replicas {
+			for _, surge := range u.surges {
+				for _, refusals := range u.refusals {
+					s := begin(t, 3, 4, "partition: "+partition, limits(surge, 0))
+					s.SetImage("bad", components.Behavior{Missing: true})
+					for _, image := range u.images {
+						s.image(image, 5*minute)
+					}
+					if refusals > 0 {
+						s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
+					}
+					s.edit("one edit", 5*minute, func(d *appsv1.Deployment) {
+						d.Spec.Replicas, d.Spec.Template = &replicas, template("bad")
+					})
+					if s.web().Status.AvailableReplicas < replicas {
+						t.Errorf("partition %s, %d replicas, maxSurge %d, %d refusals: %s",
+							partition, replicas, surge, refusals, s.pods())
+					}
+				}
+			}
+		}
+	}
+}
