@@ -13,7 +13,9 @@ import (
 
 // createNewReplicaSet creates the ReplicaSet of the current template. The name depends on the
 // returned collisionCount, so the caller has to store that number in the status.
-func createNewReplicaSet(d deployment, sets replicaSets, observed Observed) (next plan.Result, collisionCount *int32) {
+func createNewReplicaSet(
+	d deployment, sets replicaSets, goal target, observed Observed,
+) (next plan.Result, collisionCount *int32) {
 	hashOf := templates.Hashes(&d.Spec.Template)
 	nameOf := func(collisionCount *int32) string {
 		hash := hashOf(collisionCount)
@@ -23,12 +25,12 @@ func createNewReplicaSet(d deployment, sets replicaSets, observed Observed) (nex
 
 	rs := newReplicaSet(d, name, hashOf(collisionCount))
 	revisions.RecordRequest(&rs.ObjectMeta, &d.Spec.Template)
-	size := min(d.updatedReplicas, room(d, sets, nil))
-	if stableLacksPods(d, sets) {
+	size := min(goal.updated, room(d, sets, nil))
+	if stableLacksPods(d, sets, goal) {
 		size = 0
 	}
 	setReplicas(d, rs, size)
-	syncMetadata(d, sets.old, rs)
+	syncMetadata(d, sets.old, goal.record, rs)
 	events := scalingEvents(rs, 0, size)
 	events.Refused = plan.Warning(reasonCreateError, "Failed to create new replica set %q: ", name)
 	return plan.Result{

@@ -32,20 +32,20 @@ func recordsOtherReplicas(d deployment, rs *appsv1.ReplicaSet) bool {
 }
 
 // distribute returns the sizes after a change of spec.replicas, or while the Deployment is paused.
-func distribute(d deployment, sets replicaSets) sizes {
+func distribute(d deployment, sets replicaSets, goal target) sizes {
 	all, active := sets.all(), sets.active()
 	if len(active) == 0 && len(all) > 0 {
 		active = all[len(all)-1:] // the newest
 	}
-	newHasAll := sets.new != nil && replicas(sets.new) == d.replicas && int(sets.new.Status.AvailableReplicas) == d.replicas &&
+	newHasAll := sets.new != nil && replicas(sets.new) == goal.pods && int(sets.new.Status.AvailableReplicas) == goal.pods &&
 		sets.new.Annotations[revisions.DesiredReplicasAnnotation] == strconv.Itoa(d.desired)
 	switch {
 	case len(active) == 0:
 		return nil
 	case len(active) == 1:
-		return sizes{active[0]: fullSize(d, sets, active[0])}
+		return sizes{active[0]: fullSize(d, sets, goal, active[0])}
 	case newHasAll:
-		return replaceAll(d, sets)
+		return replaceAll(d, sets, goal)
 	case d.recreate:
 		return nil
 	}
@@ -60,7 +60,7 @@ func distribute(d deployment, sets replicaSets) sizes {
 // pods, and v2 gets 5 * 7/13 = 3.
 func distributeInProportion(d deployment, sets replicaSets, active []*appsv1.ReplicaSet) sizes {
 	allowed := d.maxPods
-	if d.replicas == 0 {
+	if d.desired == 0 {
 		allowed = 0
 	}
 	change := allowed - sum(active, replicas)

@@ -22,14 +22,14 @@ const maxFormerRevisions = 2000
 // syncMetadata gives the new ReplicaSet the annotations and minReadySeconds of the Deployment, and
 // the highest revision. After a rollback the ReplicaSet already has a revision: the old number
 // moves to the annotation deployment.kubernetes.io/revision-history.
-func syncMetadata(d deployment, old []*appsv1.ReplicaSet, rs *appsv1.ReplicaSet) {
+func syncMetadata(d deployment, old []*appsv1.ReplicaSet, rec record, rs *appsv1.ReplicaSet) {
 	rs.Spec.MinReadySeconds = d.Spec.MinReadySeconds
 	// Kubernetes never removes an annotation here. The planner removes these two, or a policy would
 	// still apply after a user has removed it.
 	delete(rs.Annotations, revisions.PolicyAnnotation)
 	delete(rs.Annotations, revisions.RolloutAnnotation)
-	if d.record != "" {
-		metav1.SetMetaDataAnnotation(&rs.ObjectMeta, revisions.RolloutAnnotation, d.record)
+	if rec.Revision != 0 {
+		metav1.SetMetaDataAnnotation(&rs.ObjectMeta, revisions.RolloutAnnotation, rec.String())
 	}
 	for key, value := range d.Annotations {
 		if revisions.IsShared(key) {
@@ -66,7 +66,7 @@ func oldestRevisionFirst(a, b *appsv1.ReplicaSet) int {
 
 // cleanUpHistory deletes the oldest ReplicaSets once the rollout has ended, or while it is paused.
 // ReplicaSets that may still have pods stay.
-func cleanUpHistory(d deployment, sets replicaSets, hasEnded bool) plan.Result {
+func cleanUpHistory(d deployment, sets replicaSets, goal target, hasEnded bool) plan.Result {
 	if d.DeletionTimestamp != nil || !d.Spec.Paused && !hasEnded {
 		return plan.Result{}
 	}
@@ -74,7 +74,7 @@ func cleanUpHistory(d deployment, sets replicaSets, hasEnded bool) plan.Result {
 	slices.SortFunc(old, oldestRevisionFirst)
 	var deletes []plan.Action
 	for _, rs := range old[:max(0, len(old)-d.historyLimit)] {
-		if !slices.Contains(sets.withPods, rs) && rs != sets.stable {
+		if !slices.Contains(sets.withPods, rs) && rs != goal.stable {
 			reason := fmt.Sprintf("%d old ReplicaSets exist, %d are kept", len(old), d.historyLimit)
 			deletes = append(deletes, plan.Delete{Object: plan.RefTo(rs), Reason: reason})
 		}

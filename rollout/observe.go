@@ -29,11 +29,9 @@ type replicaSets struct {
 	// refused before. This plan then scales nothing, because the sizes depend on all ReplicaSets.
 	// The next plan includes the adopted ReplicaSet.
 	awaitAdoption bool
-	// withPods are the old ReplicaSets and the orphans that may have pods. Terminating pods count.
+	// withPods are the old ReplicaSets and the orphans that may have pods. Terminating pods count,
+	// unless the policy is TerminationStarted.
 	withPods []*appsv1.ReplicaSet
-	// stable is the old ReplicaSet to which a policy may return pods, so it is never deleted. It is nil
-	// if no policy needs one.
-	stable *appsv1.ReplicaSet
 }
 
 func observe(d deployment, observed Observed) replicaSets {
@@ -53,17 +51,17 @@ func observe(d deployment, observed Observed) replicaSets {
 		slices.SortFunc(list, oldestFirst)
 	}
 	sets.new, sets.old = splitByTemplate(d.Deployment, sets.old)
-	sets.withPods = sets.withRunningPods(observed.Pods, true)
+	sets.withPods = sets.withRunningPods(d.podReplacement != TerminationStarted)
 	return sets
 }
 
 // withRunningPods returns the old ReplicaSets and the orphans that may have running pods.
-func (sets replicaSets) withRunningPods(observed []*corev1.Pod, countTerminating bool) []*appsv1.ReplicaSet {
+func (sets replicaSets) withRunningPods(countTerminating bool) []*appsv1.ReplicaSet {
 	if len(sets.old)+len(sets.orphans) == 0 {
 		return nil
 	}
 	hasPods := map[types.UID]bool{}
-	for _, pod := range observed {
+	for _, pod := range sets.pods {
 		controller := metav1.GetControllerOfNoCopy(pod)
 		if controller != nil && (pods.IsActive(pod) || countTerminating && pods.IsTerminating(pod)) {
 			hasPods[owners.ID(controller.UID, controller.Name)] = true
@@ -112,7 +110,7 @@ func (sets replicaSets) active() []*appsv1.ReplicaSet {
 
 func replicas(rs *appsv1.ReplicaSet) int { return int(generic.Deref(rs.Spec.Replicas, 1)) }
 
-// oldPodsMayRun reports whether an old pod may still run. Terminating pods count.
+// oldPodsMayRun reports whether an old pod may still run.
 func (sets replicaSets) oldPodsMayRun() bool { return len(sets.withPods) > 0 }
 
 // isBehind reports whether the ReplicaSet controller has not observed the spec yet. The ReplicaSet

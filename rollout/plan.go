@@ -54,31 +54,31 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	if errs := validate(deployment, observed.Now, policy); len(errs) > 0 {
 		return Result{}, errs.ToAggregate()
 	}
-	d := newDeployment(deployment, observed.Now)
+	d := newDeployment(deployment, observed.Now, policy.PodReplacementPolicy)
 	sets := observe(d, observed)
-	d, sets, decided := applyPolicy(d, sets, observed, policy)
+	goal := applyPolicy(d, sets, observed, policy)
 	refused := findRefusedCreation(observed.Undone)
 	replicasChanged := replicasHaveChanged(d, sets, observed.Undone)
-	status := calculateStatus(d, sets, refused, replicasChanged)
-	event := decided.condition.report(d, sets, &status)
+	status := calculateStatus(d, sets, goal, refused, replicasChanged)
+	event := goal.condition.report(d, sets, &status)
 
 	var next plan.Result
 	switch {
 	case d.DeletionTimestamp != nil: // only the status is written
 	case sets.awaitAdoption: // the next plan knows all ReplicaSets, and scales them
 		status = *d.Status.DeepCopy()
-	case decided.finished != nil:
-		next = removeRecord(decided.finished)
+	case goal.finished != nil:
+		next = removeRecord(goal.finished)
 	case sets.new != nil, d.Spec.Paused, replicasChanged, d.recreate && sets.oldPodsMayRun():
-		next = resize(d, sets, decided, observed.Undone)
+		next = resize(d, sets, goal, observed.Undone)
 	case !plan.NamespaceTerminating(refused):
 		if refused.Refusal == nil { // the next plan reports the new ReplicaSet
 			status = *d.Status.DeepCopy()
-		} else if decided.final != nil { // a drain or a partition must not wait for a refused ReplicaSet
-			next = resize(d, sets, decided, observed.Undone)
+		} else if goal.final != nil { // a drain or a partition must not wait for a refused ReplicaSet
+			next = resize(d, sets, goal, observed.Undone)
 		}
 		if next.Empty() {
-			next, status.CollisionCount = createNewReplicaSet(d, sets, observed)
+			next, status.CollisionCount = createNewReplicaSet(d, sets, goal, observed)
 		}
 	}
 	if !next.Empty() {
@@ -92,9 +92,9 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 		next,
 		updateStatus(d, sets, status, event),
 		owners.AdoptAndRelease(d.owner, sets.orphans, sets.released),
-		cleanUpHistory(d, sets, isComplete(d, sets, status) || decided.condition.isPartitionReached()),
-		waits(d, sets, status, refused, decided.condition, observed),
-		decided.waits,
+		cleanUpHistory(d, sets, goal, isComplete(d, sets, goal, status) || goal.condition.isPartitionReached()),
+		waits(d, sets, goal, status, refused),
+		goal.waits,
 		handwritten.Unowned(d.owner, observed.ReplicaSets),
 		handwritten.Report(d.owner, sets.all(), whyStatusIsIgnored),
 	), status}, nil
@@ -102,24 +102,24 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 
 // resize scales the ReplicaSets that exist. If earlier refusals leave nothing to do, it plans again
 // without them, so that the refused writes are tried again.
-func resize(d deployment, sets replicaSets, decided decision, undone []plan.Undone) plan.Result {
-	next := scale(d, sets, nextSizes(d, sets, decided, undone))
+func resize(d deployment, sets replicaSets, goal target, undone []plan.Undone) plan.Result {
+	next := scale(d, sets, goal, nextSizes(d, sets, goal, undone))
 	if refusals.MayHideWork(next, undone) {
-		return scale(d, sets, nextSizes(d, sets, decided, nil))
+		return scale(d, sets, goal, nextSizes(d, sets, goal, nil))
 	}
 	return next
 }
 
 // nextSizes returns the next sizes of the ReplicaSets that exist. If the API server has refused to
 // change a ReplicaSet, the other ReplicaSets are scaled first.
-func nextSizes(d deployment, sets replicaSets, decided decision, undone []plan.Undone) sizes {
+func nextSizes(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
 	switch {
-	case decided.final != nil:
-		return converge(d, sets, decided.final, undone)
+	case goal.final != nil:
+		return converge(d, sets, goal, undone)
 	case d.Spec.Paused || replicasHaveChanged(d, sets, undone):
-		return distribute(d, sets)
+		return distribute(d, sets, goal)
 	case d.recreate:
-		return replaceAll(d, sets)
+		return replaceAll(d, sets, goal)
 	}
-	return rollingUpdate(d, sets, undone)
+	return rollingUpdate(d, sets, goal, undone)
 }

@@ -1,11 +1,8 @@
 package rollout
 
 import (
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-
-	"github.com/kubeplan/kubeplan/plan"
 )
 
 // Policy holds options that are not in the spec of the Deployment. The zero value does what
@@ -157,77 +154,3 @@ const (
 	// maxSurge, and a rollout is complete when the last terminating pod is gone.
 	TerminationComplete PodReplacementPolicy = "TerminationComplete"
 )
-
-// decision holds the results of applyPolicy that are not fields of deployment. The zero value
-// leaves everything to the rules of Kubernetes.
-type decision struct {
-	// final are the sizes at which the policy stops the rollout. It is nil if the new ReplicaSet gets
-	// all pods. The key nil stands for a new ReplicaSet that does not exist yet.
-	final sizes
-	// condition says why the rollout does not continue. It is nil if the policy does not stop the
-	// rollout.
-	condition *policyCondition
-	// finished is an old ReplicaSet that is rolled out and still has its record, or nil.
-	finished *appsv1.ReplicaSet
-	// mayAbort says that the timer of AbortOnDeadline is running.
-	mayAbort bool
-	// waits has the Waits that only the policy can explain, and the time when the policy has to be
-	// checked again.
-	waits plan.Result
-}
-
-// applyPolicy resolves the whole policy before the planning. No other step reads the policy, so
-// you can skip the files policy*.go if you use none.
-//
-// It also runs with the zero Policy, because an earlier policy may have left a record in the
-// annotation kubeplan.io/rollout.
-func applyPolicy(d deployment, sets replicaSets, observed Observed, policy Policy) (deployment, replicaSets, decision) {
-	d.awaitsTermination = policy.PodReplacementPolicy == TerminationComplete
-	if policy.PodReplacementPolicy == TerminationStarted {
-		sets.withPods = sets.withRunningPods(observed.Pods, false)
-	}
-	if d.recreate {
-		policy = Policy{}
-	}
-
-	decided := decision{finished: finishedWithRecord(d, sets, policy)}
-	var rec record
-	rec, sets.stable = findStable(d, sets, policy)
-	switch {
-	case sets.stable != nil:
-		rec, decided.waits.Wake = watchDeadline(d, sets, rec, observed, policy)
-		decided.mayAbort = !rec.Since.IsZero()
-		decided.final, decided.condition = split(d, sets, rec, observed, policy)
-		d.record = rec.String()
-	case rec.isFirst():
-		d.record = rec.String()
-	case rec.Aborted:
-		// No revision is known to work. An older one may not even suit the data any more.
-		decided.final = sizes{}
-		if sets.new != nil {
-			decided.condition, d.record = abortCondition(sets, rec.Cause), rec.String()
-		}
-	}
-	if decided.final != nil {
-		d.updatedReplicas = decided.final[sets.new]
-	}
-	if policy.SurgeOnDrain {
-		d, decided = surgeOnDrain(d, sets, decided, observed)
-	}
-	if policy.MakeRoomAfter.Duration > 0 {
-		d, decided = makeRoom(d, sets, decided, observed, policy.MakeRoomAfter.Duration)
-	}
-	if decided.condition == nil && d.awaitsTermination {
-		decided.condition = terminationCondition(d, sets, observed)
-	}
-	return d, sets, decided
-}
-
-// finalSize is how many pods a ReplicaSet has when the rollout has reached the limit that the
-// policy sets.
-func (decided decision) finalSize(d deployment, sets replicaSets, rs *appsv1.ReplicaSet) int {
-	if decided.final == nil && rs == sets.new {
-		return d.replicas
-	}
-	return decided.final[rs]
-}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -19,49 +20,63 @@ func hasTimedOut(status appsv1.DeploymentStatus, rs *appsv1.ReplicaSet) bool {
 }
 
 // watchDeadline notes the progress of the new pods in the record, and aborts the rollout when the
-// pods have made no progress for too long. wake is the next time at which the result can change.
+// pods have made no progress for too long.
 //
 // The condition Progressing cannot decide this. Kubernetes counts it as progress whenever a pod is
 // created or becomes ready. So a crash loop, an autoscaler or an old pod that recovers would delay
 // the abort. Here, progress means that more new pods are available than at the last progress.
-func watchDeadline(
-	d deployment, sets replicaSets, rec record, observed Observed, policy Policy,
-) (_ record, wake time.Time) {
+func (goal *target) watchDeadline(d deployment, sets replicaSets, policy Policy) {
+	rec := &goal.record
 	since, before := rec.Since, rec.Available
 	rec.Since, rec.Available, rec.Aborted = time.Time{}, 0, rec.Aborted && policy.AbortOnDeadline
 	if !rec.Aborted {
 		rec.Cause = ""
 	}
 	if !policy.AbortOnDeadline || rec.Aborted || sets.new == nil || d.Spec.Paused || d.progressDeadline == noDeadline {
-		return rec, time.Time{}
+		return
 	}
-	available, wake := steadyPods(sets.new, observed)
+	available, wake := steadyPods(sets.new, sets.pods, d.now)
+	goal.waits.Wake = wake
 	switch {
-	case available >= min(replicas(sets.new), d.desired-partition(d.desired, rec, policy)):
-		return rec, wake
+	case available >= min(replicas(sets.new), d.desired-partition(d.desired, *rec, policy)):
+		return
 	// Do not start the timer before the ReplicaSet controller has observed the spec. That
 	// controller may be down, and then the new pods cannot start.
 	case since.IsZero() && isBehind(sets.new):
-		return rec, wake
+		return
 	case since.IsZero() || available > before:
 		since, before = d.now.Truncate(time.Second).UTC(), available
 	}
 	deadline := since.Add(d.progressDeadline)
-	isStableDown := replicas(sets.stable) > 0 && sets.stable.Status.AvailableReplicas == 0 // an abort would not help
+	isStableDown := replicas(goal.stable) > 0 && goal.stable.Status.AvailableReplicas == 0 // an abort would not help
 	if deadline.After(d.now) {
-		wake = plan.Earliest(wake, deadline)
+		goal.waits.Wake = plan.Earliest(wake, deadline)
 	} else if !isStableDown {
-		rec.Aborted, rec.Cause = true, whyAborted(sets.new, observed)
-		return rec, time.Time{}
+		rec.Aborted, rec.Cause = true, whyAborted(sets.new, sets.pods)
+		goal.waits.Wake = time.Time{}
+		return
 	}
 	rec.Since, rec.Available = since, before
-	return rec, wake
+}
+
+// abort gives all pods to the stable ReplicaSet. If a user has deleted it, no ReplicaSet gets pods:
+// an older revision may not even suit the data any more.
+func (goal *target) abort(sets replicaSets) {
+	goal.final, goal.updated = sizes{}, 0
+	if goal.stable != nil {
+		goal.final[goal.stable] = goal.pods
+	}
+	if sets.new == nil {
+		goal.record = record{} // it belongs to the previous revision
+	} else {
+		goal.condition = abortCondition(sets.new, goal.stable, goal.record.Cause)
+	}
 }
 
 // whyAborted says why the pods of a ReplicaSet are not available. The result is empty if the cause
 // is unknown.
-func whyAborted(rs *appsv1.ReplicaSet, observed Observed) string {
-	cause := strings.TrimPrefix(pods.WhyNotReady(rs, observed.Pods), ": ")
+func whyAborted(rs *appsv1.ReplicaSet, observed []*corev1.Pod) string {
+	cause := strings.TrimPrefix(pods.WhyNotReady(rs, observed), ": ")
 	for _, c := range rs.Status.Conditions {
 		if c.Type == appsv1.ReplicaSetReplicaFailure {
 			cause = c.Message
@@ -77,8 +92,8 @@ const steadySeconds = 60
 // steadyPods counts the available pods of a ReplicaSet that are not in a crash loop. next is the
 // time when the next ready pod will count. If no pod of the ReplicaSet is observed, steadyPods
 // returns status.availableReplicas.
-func steadyPods(rs *appsv1.ReplicaSet, observed Observed) (count int, next time.Time) {
-	own := activePods(rs, observed.Pods)
+func steadyPods(rs *appsv1.ReplicaSet, observed []*corev1.Pod, now time.Time) (count int, next time.Time) {
+	own := activePods(rs, observed)
 	if len(own) == 0 {
 		return int(rs.Status.AvailableReplicas), time.Time{}
 	}
@@ -87,7 +102,7 @@ func steadyPods(rs *appsv1.ReplicaSet, observed Observed) (count int, next time.
 		if containers, sidecars := pods.Restarts(pod); containers+sidecars > 0 {
 			seconds = max(seconds, steadySeconds)
 		}
-		if pods.IsAvailable(pod, seconds, observed.Now) {
+		if pods.IsAvailable(pod, seconds, now) {
 			count++
 		} else {
 			next = plan.Earliest(next, pods.AvailableAt(pod, seconds))

@@ -25,14 +25,14 @@ func (c *policyCondition) isPartitionReached() bool {
 	return c != nil && c.reason == revisions.PartitionReason
 }
 
-// abortCondition returns the condition for an aborted rollout. sets.stable is nil if a user has
+// abortCondition returns the condition for an aborted rollout. stable is nil if a user has
 // deleted the stable ReplicaSet.
-func abortCondition(sets replicaSets, cause string) *policyCondition {
+func abortCondition(aborted, stable *appsv1.ReplicaSet, cause string) *policyCondition {
 	outcome := "and the stable ReplicaSet was deleted, so no pod starts until the template changes"
-	if sets.stable != nil {
-		outcome = fmt.Sprintf("so ReplicaSet %q gets all pods", sets.stable.Name)
+	if stable != nil {
+		outcome = fmt.Sprintf("so ReplicaSet %q gets all pods", stable.Name)
 	}
-	message := fmt.Sprintf("ReplicaSet %q made no progress for progressDeadlineSeconds, %s.", sets.new.Name, outcome)
+	message := fmt.Sprintf("ReplicaSet %q made no progress for progressDeadlineSeconds, %s.", aborted.Name, outcome)
 	if cause != "" {
 		message += " Cause: " + cause
 	}
@@ -45,10 +45,12 @@ func abortCondition(sets replicaSets, cause string) *policyCondition {
 // partitionCondition returns the condition that says that the partition is reached. It returns nil
 // until all pods of the canary are available, and all surplus pods are gone. The stable pods do not
 // have to be available, because their health does not depend on the rollout.
-func partitionCondition(d deployment, sets replicaSets, kept int, observed Observed, policy Policy) *policyCondition {
+func partitionCondition(
+	d deployment, sets replicaSets, stable *appsv1.ReplicaSet, kept int, observed Observed, policy Policy,
+) *policyCondition {
 	canary := d.desired - kept
 	hasOthers := slices.ContainsFunc(sets.old, func(rs *appsv1.ReplicaSet) bool {
-		return rs != sets.stable && replicas(rs) > 0
+		return rs != stable && replicas(rs) > 0
 	})
 	if kept == 0 || sets.new == nil || hasOthers {
 		return nil
@@ -58,7 +60,7 @@ func partitionCondition(d deployment, sets replicaSets, kept int, observed Obser
 	}
 	c := &policyCondition{kind: revisions.HeldCondition, reason: revisions.PartitionReason}
 	c.message = fmt.Sprintf("The partition %s keeps %d of %d pods at ReplicaSet %q, and ReplicaSet %q gets %d.",
-		&policy.Partition, kept, d.desired, sets.stable.Name, sets.new.Name, canary)
+		&policy.Partition, kept, d.desired, stable.Name, sets.new.Name, canary)
 	most := canary
 	if policy.SurgeOnDrain {
 		most += countReplacements(d, []*appsv1.ReplicaSet{sets.new}, observed)
@@ -69,7 +71,7 @@ func partitionCondition(d deployment, sets replicaSets, kept int, observed Obser
 	if max(replicas(sets.new), int(sets.new.Status.Replicas)) > most && !wasReached {
 		return nil
 	}
-	switch available := int(sets.stable.Status.AvailableReplicas); {
+	switch available := int(stable.Status.AvailableReplicas); {
 	case canary == 0:
 		c.wait = plan.Wait{For: plan.WaitPerson, Reason: fmt.Sprintf(
 			"the partition %s keeps every pod at the old revision, so the new revision does not run: lower the partition",
@@ -93,15 +95,15 @@ func drainCondition(sets replicaSets, working *appsv1.ReplicaSet) *policyConditi
 
 // terminationCondition returns nil unless the rollout has timed out while a pod is terminating for
 // longer than its grace period. A pod on an unreachable node terminates until a user intervenes.
-func terminationCondition(d deployment, sets replicaSets, observed Observed) *policyCondition {
-	if sets.new == nil || int(sets.new.Status.AvailableReplicas) < replicas(sets.new) || !isOverdue(d, sets) {
+func terminationCondition(d deployment, sets replicaSets, goal target) *policyCondition {
+	if sets.new == nil || int(sets.new.Status.AvailableReplicas) < replicas(sets.new) || !goal.isOverdue(d, sets) {
 		return nil
 	}
 	timedOut := findCondition(d.Status, appsv1.DeploymentProgressing).LastTransitionTime.Time
 	if !hasTimedOut(d.Status, sets.new) {
 		timedOut = d.now
 	}
-	for _, pod := range slices.SortedFunc(slices.Values(observed.Pods), pods.ByName) {
+	for _, pod := range slices.SortedFunc(slices.Values(sets.pods), pods.ByName) {
 		isOurs := slices.ContainsFunc(sets.all(), func(rs *appsv1.ReplicaSet) bool { return owners.IsControlledBy(pod, rs) })
 		if isOurs && pods.IsTerminating(pod) && pod.DeletionTimestamp.Time.Before(timedOut) {
 			obstacle := fmt.Sprintf("pod %s on node %s is still terminating", pod.Name, pod.Spec.NodeName)

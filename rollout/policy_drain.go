@@ -7,15 +7,15 @@ import (
 )
 
 // surgeOnDrain adds a replacement for each pod that will be evicted, as far as maxSurge allows.
-func surgeOnDrain(d deployment, sets replicaSets, decided decision, observed Observed) (deployment, decision) {
-	if d.Spec.Paused && decided.final != nil && d.maxPods > d.desired {
+func (goal *target) surgeOnDrain(d deployment, sets replicaSets, observed Observed) {
+	if d.Spec.Paused && goal.final != nil && d.maxPods > d.desired {
 		// The pod of a paused canary is replaced by a stable pod. After the eviction, the ReplicaSet
 		// of the canary starts a pod, too. The stable pod has to stay until that pod is available.
-		d.keepAvailable = d.desired
+		goal.keepAvailable = d.desired
 	}
 	replacements := countReplacements(d, sets.all(), observed)
-	d.replicas += replacements
-	working := workingReplicaSet(sets, decided)
+	goal.pods += replacements
+	working := goal.workingReplicaSet(sets)
 	isRefused := sets.new == nil && findRefusedCreation(observed.Undone).Refusal != nil
 
 	switch {
@@ -23,20 +23,19 @@ func surgeOnDrain(d deployment, sets replicaSets, decided decision, observed Obs
 		// The API server refuses the new ReplicaSet, so no rollout can begin. Scale the old
 		// ReplicaSet here. No other step would add the replacements, or remove them after the
 		// drain.
-		decided.final = sizes{working: d.replicas}
+		goal.final = sizes{working: goal.pods}
 	case replacements == 0:
-		return d, decided
-	case working != nil && (isRefused || isStuck(d, sets, decided)):
-		decided.final = replaceUnavailable(d, sets, working, decided.final)
-		if decided.condition == nil && !d.Spec.Paused && !isRefused {
-			decided.condition = drainCondition(sets, working)
+		return
+	case working != nil && (isRefused || goal.isStuck(d, sets)):
+		goal.final = goal.replaceUnavailable(sets, working)
+		if goal.condition == nil && !d.Spec.Paused && !isRefused {
+			goal.condition = drainCondition(sets, working)
 		}
-	case decided.final == nil:
-		d.updatedReplicas = d.replicas
-	default:
-		addReplacements(d, sets, decided.final, observed)
+	case goal.final == nil:
+		goal.updated = goal.pods
+	case goal.stable != nil:
+		goal.addReplacements(sets, replacements, observed)
 	}
-	return d, decided
 }
 
 // countReplacements is how many pods are added for the leaving pods of some ReplicaSets.
@@ -48,23 +47,22 @@ func countReplacements(d deployment, list []*appsv1.ReplicaSet, observed Observe
 // addReplacements gives each replacement the revision of the pod that leaves, so that a drain does
 // not change the share of the canary. If the final size of that revision is 0, the replacement gets
 // the stable revision.
-func addReplacements(d deployment, sets replicaSets, final sizes, observed Observed) {
-	left := d.replicas - d.desired
+func (goal *target) addReplacements(sets replicaSets, left int, observed Observed) {
 	for _, rs := range sets.all() {
-		if rs != sets.stable && final[rs] > 0 {
+		if rs != goal.stable && goal.final[rs] > 0 {
 			own := min(len(activePods(rs, observed.Leaving)), left)
-			final[rs] += own
+			goal.final[rs] += own
 			left -= own
 		}
 	}
-	final[sets.stable] += left
+	goal.final[goal.stable] += left
 }
 
 // workingReplicaSet returns the old ReplicaSet that can replace pods in a stuck rollout. It returns
 // nil if that ReplicaSet is scaled to 0 or has no available pod.
-func workingReplicaSet(sets replicaSets, decided decision) *appsv1.ReplicaSet {
-	working := sets.stable
-	if decided.final == nil {
+func (goal *target) workingReplicaSet(sets replicaSets) *appsv1.ReplicaSet {
+	working := goal.stable
+	if goal.final == nil {
 		working = mostAvailable(sets.old)
 	}
 	if working == nil || replicas(working) == 0 || working.Status.AvailableReplicas == 0 {
@@ -75,17 +73,16 @@ func workingReplicaSet(sets replicaSets, decided decision) *appsv1.ReplicaSet {
 
 // replaceUnavailable returns sizes in which the other ReplicaSets keep only their available pods,
 // and the working ReplicaSet has the rest. Otherwise new pods that never start would use up
-// maxSurge, and the drain would never end. limits are the sizes that a partition or an abort allows.
-// They may be nil.
-func replaceUnavailable(d deployment, sets replicaSets, working *appsv1.ReplicaSet, limits sizes) sizes {
-	final := sizes{working: d.replicas}
+// maxSurge, and the drain would never end. A partition or an abort still goal.final the sizes.
+func (goal *target) replaceUnavailable(sets replicaSets, working *appsv1.ReplicaSet) sizes {
+	final := sizes{working: goal.pods}
 	for _, rs := range sets.all() {
 		if rs == working {
 			continue
 		}
 		final[rs] = min(keptAvailable(rs, replicas(rs)), final[working])
-		if limits != nil {
-			final[rs] = min(final[rs], limits[rs])
+		if goal.final != nil {
+			final[rs] = min(final[rs], goal.final[rs])
 		}
 		final[working] -= final[rs]
 	}
@@ -93,16 +90,16 @@ func replaceUnavailable(d deployment, sets replicaSets, working *appsv1.ReplicaS
 }
 
 // isStuck reports whether a rollout has begun and makes no progress.
-func isStuck(d deployment, sets replicaSets, decided decision) bool {
+func (goal *target) isStuck(d deployment, sets replicaSets) bool {
 	if d.Spec.Paused {
 		return len(sets.active()) > 1
 	}
 	// The timer of an abort can end a moment after the deadline of Kubernetes. If the drain removed the
 	// unavailable pods first, the timer would stop, and the rollout would never be aborted.
-	return decided.condition == nil && !decided.mayAbort && isOverdue(d, sets)
+	return goal.condition == nil && goal.record.Since.IsZero() && goal.isOverdue(d, sets)
 }
 
 // isOverdue reports whether the rollout has exceeded its deadline, or does so with this plan.
-func isOverdue(d deployment, sets replicaSets) bool {
-	return hasTimedOut(d.Status, sets.new) || hasTimedOut(calculateStatus(d, sets, plan.Undone{}, false), sets.new)
+func (goal *target) isOverdue(d deployment, sets replicaSets) bool {
+	return hasTimedOut(d.Status, sets.new) || hasTimedOut(calculateStatus(d, sets, *goal, plan.Undone{}, false), sets.new)
 }

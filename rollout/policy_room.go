@@ -18,22 +18,20 @@ import (
 // makeRoom implements MakeRoomAfter. It allows one unavailable pod if a pod is still unschedulable
 // the given time after its creation, and would fit in the place of a pod that the rollout will
 // delete.
-func makeRoom(
-	d deployment, sets replicaSets, decided decision, observed Observed, after time.Duration,
-) (deployment, decision) {
-	if sets.new == nil || d.Spec.Paused || d.keepAvailable < d.desired {
-		return d, decided
+func (goal *target) makeRoom(d deployment, sets replicaSets, observed Observed, after time.Duration) {
+	if sets.new == nil || d.Spec.Paused || goal.keepAvailable < d.desired {
+		return
 	}
 	var growing, shrinking []*appsv1.ReplicaSet
 	for _, rs := range sets.all() {
-		if replicas(rs) > decided.finalSize(d, sets, rs) {
+		if replicas(rs) > goal.finalSize(sets, rs) {
 			shrinking = append(shrinking, rs)
 		} else {
 			growing = append(growing, rs)
 		}
 	}
 	if len(shrinking) == 0 {
-		return d, decided
+		return
 	}
 	var explanation []plan.Action
 	for _, rs := range growing {
@@ -42,13 +40,13 @@ func makeRoom(
 				continue
 			}
 			if due := pod.CreationTimestamp.Add(after); due.After(d.now) {
-				decided.waits.Wake = plan.Earliest(decided.waits.Wake, due)
+				goal.waits.Wake = plan.Earliest(goal.waits.Wake, due)
 				continue
 			}
 			obstacle := whyNoRoom(pod, rs, shrinking, observed)
 			if obstacle == "" {
-				d.keepAvailable = max(0, d.desired-1)
-				return d, decided
+				goal.keepAvailable = max(0, d.desired-1)
+				return
 			}
 			explanation = []plan.Action{plan.Wait{
 				For: plan.WaitPodScheduled, Object: plan.RefTo(pod),
@@ -56,8 +54,7 @@ func makeRoom(
 			}}
 		}
 	}
-	decided.waits.Actions = append(decided.waits.Actions, explanation...)
-	return d, decided
+	goal.waits.Actions = append(goal.waits.Actions, explanation...)
 }
 
 // heldByPods are the phrases by which the scheduler reports that other pods are in the way. The

@@ -20,47 +20,49 @@ func partition(desired int, rec record, policy Policy) int {
 	return min(kept, desired)
 }
 
-// split divides the D pods between the stable ReplicaSet and the new one. It returns no sizes if
-// the new ReplicaSet gets all pods.
-func split(d deployment, sets replicaSets, rec record, observed Observed, policy Policy) (sizes, *policyCondition) {
-	if rec.Aborted {
-		return sizes{sets.stable: d.desired}, abortCondition(sets, rec.Cause)
-	}
-	kept := partition(d.desired, rec, policy)
-	final := sizes{sets.stable: kept, sets.new: d.desired - kept}
+// split divides the D pods between the stable ReplicaSet and the new one.
+func (goal *target) split(d deployment, sets replicaSets, observed Observed, policy Policy) {
+	kept := partition(d.desired, goal.record, policy)
+	goal.updated = d.desired - kept
+	goal.condition = partitionCondition(d, sets, goal.stable, kept, observed, policy)
 	switch {
-	case sets.new == nil, d.Spec.Paused && kept > 0:
-		// No rollout is running, but the Deployment may be scaled. Give all additional pods to the
-		// stable ReplicaSet. Kubernetes would give pods to the newest ReplicaSet, which may belong
-		// to an aborted rollout.
-		left := d.desired - kept
-		for _, rs := range slices.Backward(sets.all()) {
-			if rs != sets.stable {
-				final[rs] = min(left, replicas(rs))
-				left -= final[rs]
-			}
-		}
-		final[sets.stable] += left
-	case kept == 0:
-		return nil, nil
+	case sets.new == nil:
+		goal.freeze(sets, goal.updated)
+	case kept > 0 && d.Spec.Paused:
+		goal.freeze(sets, goal.updated)
+		goal.updated = goal.final[sets.new]
+	case kept > 0:
+		goal.final = sizes{goal.stable: kept, sets.new: goal.updated}
 	}
-	return final, partitionCondition(d, sets, kept, observed, policy)
+}
+
+// freeze lets only the stable ReplicaSet grow. The others keep their pods, up to a limit for all of
+// them. Kubernetes would give additional pods to the newest ReplicaSet, which may be aborted.
+func (goal *target) freeze(sets replicaSets, limit int) {
+	goal.final = sizes{goal.stable: goal.pods}
+	for _, rs := range slices.Backward(sets.all()) {
+		if rs != goal.stable {
+			goal.final[rs] = min(limit, replicas(rs))
+			goal.final[goal.stable] -= goal.final[rs]
+			limit -= goal.final[rs]
+		}
+	}
 }
 
 // converge returns the next sizes on the way to the final sizes, within the limits of a rolling
 // update. One ReplicaSet grows if there is room. Otherwise the ReplicaSets shrink.
-func converge(d deployment, sets replicaSets, final sizes, undone []plan.Undone) sizes {
-	if size, comesFirst := stableGrowsFirst(d, sets, final); comesFirst {
+func converge(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
+	if size, comesFirst := stableGrowsFirst(d, sets, goal); comesFirst {
 		// Scale no other ReplicaSet yet. It would take the room, and its desired-replicas
 		// annotation would no longer show that the Deployment was scaled.
-		return sizes{sets.stable: max(replicas(sets.stable), min(size, room(d, sets, sets.stable)))}
+		return sizes{goal.stable: max(replicas(goal.stable), min(size, room(d, sets, goal.stable)))}
 	}
 	all := plan.RetryLast(sets.all(), undone, plan.Targets)
-	growing, size := firstToGrow(d, sets, final, all)
+	growing, size := firstToGrow(d, sets, goal, all)
 	if growing != nil && !plan.IsRefused(growing, undone) {
 		return sizes{growing: size}
 	}
-	next := shrinkKeepingAvailable(d, sets, final, all)
+	next := shrinkKeepingAvailable(d, sets, goal, all)
 	capNewAtMaxPods(d, sets, next)
 	skipUnchangedWhileBehind(sets, next)
 	if growing != nil {
@@ -76,32 +78,32 @@ func converge(d deployment, sets replicaSets, final sizes, undone []plan.Undone)
 // For example, the partition is 2, the 2 pods of the canary never start, and D rises from 4 to 20.
 // The final sizes 2 and 18 would leave 2 available pods. Instead, the stable ReplicaSet grows to
 // D - U, which is 15, and the canary gets the remaining room.
-func stableGrowsFirst(d deployment, sets replicaSets, final sizes) (size int, comesFirst bool) {
+func stableGrowsFirst(d deployment, sets replicaSets, goal target) (size int, comesFirst bool) {
 	isInDoubt := func(rs *appsv1.ReplicaSet) bool {
 		// The annotation alone can miss a scale-up: an empty ReplicaSet keeps an old number.
-		isScaled := final[rs] > replicas(rs) || final[rs] > 0 && recordsOtherReplicas(d, rs)
+		isScaled := goal.final[rs] > replicas(rs) || goal.final[rs] > 0 && recordsOtherReplicas(d, rs)
 		return isScaled && reliablyAvailable(rs) < max(1, replicas(rs))
 	}
-	others := generic.Without(sets.all(), func(rs *appsv1.ReplicaSet) bool { return rs == sets.stable })
-	if sets.stable == nil || final[sets.stable] == 0 || !slices.ContainsFunc(others, isInDoubt) {
+	others := generic.Without(sets.all(), func(rs *appsv1.ReplicaSet) bool { return rs == goal.stable })
+	if goal.stable == nil || goal.final[goal.stable] == 0 || !slices.ContainsFunc(others, isInDoubt) {
 		return 0, false
 	}
-	size = min(neededStablePods(d, sets), d.maxPods-sum(others, replicas))
-	return max(size, final[sets.stable]), size > replicas(sets.stable)
+	size = min(neededStablePods(sets, goal), d.maxPods-sum(others, replicas))
+	return max(size, goal.final[goal.stable]), size > replicas(goal.stable)
 }
 
 // stableLacksPods reports whether the stable ReplicaSet has too few pods for minimum availability.
 // That happens if its scale-up was refused, or if it had no pods. A new canary then starts without
 // pods. Otherwise it could start with its final size, and stableGrowsFirst would miss the scale-up.
-func stableLacksPods(d deployment, sets replicaSets) bool {
-	return sets.stable != nil && d.updatedReplicas < d.desired && replicas(sets.stable) < neededStablePods(d, sets)
+func stableLacksPods(d deployment, sets replicaSets, goal target) bool {
+	return goal.stable != nil && goal.updated < d.desired && replicas(goal.stable) < neededStablePods(sets, goal)
 }
 
 // firstToGrow returns the first ReplicaSet that is below its final size and has room to grow, and
 // its next size. The ReplicaSet is nil if there is none.
-func firstToGrow(d deployment, sets replicaSets, final sizes, order []*appsv1.ReplicaSet) (*appsv1.ReplicaSet, int) {
+func firstToGrow(d deployment, sets replicaSets, goal target, order []*appsv1.ReplicaSet) (*appsv1.ReplicaSet, int) {
 	for _, rs := range order {
-		if size := min(final[rs], room(d, sets, rs)); size > replicas(rs) {
+		if size := min(goal.final[rs], room(d, sets, rs)); size > replicas(rs) {
 			return rs, size
 		}
 	}
@@ -110,12 +112,12 @@ func firstToGrow(d deployment, sets replicaSets, final sizes, order []*appsv1.Re
 
 // shrinkKeepingAvailable shrinks the ReplicaSets toward their final sizes, as long as D - U
 // available pods stay. The first ReplicaSets of the order lose their available pods first.
-func shrinkKeepingAvailable(d deployment, sets replicaSets, final sizes, order []*appsv1.ReplicaSet) sizes {
-	next, spare := sizes{}, spareAvailable(d, sets)
+func shrinkKeepingAvailable(d deployment, sets replicaSets, goal target, order []*appsv1.ReplicaSet) sizes {
+	next, spare := sizes{}, spareAvailable(sets, goal)
 	for _, rs := range order {
-		size := max(final[rs], smallestSize(rs, spare))
-		if rs == sets.stable {
-			size = max(size, neededStablePods(d, sets))
+		size := max(goal.final[rs], smallestSize(rs, spare))
+		if rs == goal.stable {
+			size = max(size, neededStablePods(sets, goal))
 		}
 		next[rs] = min(size, replicas(rs))
 		spare -= keptAvailable(rs, replicas(rs)) - keptAvailable(rs, next[rs])
@@ -127,8 +129,8 @@ func shrinkKeepingAvailable(d deployment, sets replicaSets, final sizes, order [
 // available pods of the other ReplicaSets. As in scaleDownOld, these pods stay even if they are not
 // available. They may recover, and the new pods may never start. For example, D - U is 8, and 3 new
 // pods are available. Then 5 stable pods stay.
-func neededStablePods(d deployment, sets replicaSets) int {
-	return d.keepAvailable - (sum(sets.all(), reliablyAvailable) - reliablyAvailable(sets.stable))
+func neededStablePods(sets replicaSets, goal target) int {
+	return goal.keepAvailable - (sum(sets.all(), reliablyAvailable) - reliablyAvailable(goal.stable))
 }
 
 // capNewAtMaxPods takes unavailable pods from the new ReplicaSet while the sizes exceed D + S. After

@@ -15,13 +15,13 @@ type sizes map[*appsv1.ReplicaSet]int
 
 // replaceAll scales all old ReplicaSets to 0, and the new one to D as far as there is room. With
 // the strategy Recreate there is no room for new pods while an old pod runs.
-func replaceAll(d deployment, sets replicaSets) sizes {
+func replaceAll(d deployment, sets replicaSets, goal target) sizes {
 	desired := sizes{}
 	for _, rs := range sets.old {
 		desired[rs] = 0
 	}
 	if sets.new != nil {
-		desired[sets.new] = fullSize(d, sets, sets.new)
+		desired[sets.new] = fullSize(d, sets, goal, sets.new)
 	}
 	return desired
 }
@@ -29,18 +29,18 @@ func replaceAll(d deployment, sets replicaSets) sizes {
 // rollingUpdate returns the next sizes of a rolling update: the new ReplicaSet grows if there is
 // room for it, otherwise the old ReplicaSets shrink. If the new ReplicaSet has more than D pods, it
 // shrinks first, unless the API server refuses that.
-func rollingUpdate(d deployment, sets replicaSets, undone []plan.Undone) sizes {
-	size, current := fullSize(d, sets, sets.new), replicas(sets.new)
+func rollingUpdate(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
+	size, current := fullSize(d, sets, goal, sets.new), replicas(sets.new)
 	if size > current || size < current && !plan.IsRefused(sets.new, undone) {
 		return sizes{sets.new: size}
 	}
-	return scaleDownOld(d, sets, undone)
+	return scaleDownOld(sets, goal, undone)
 }
 
 // fullSize is the size that a ReplicaSet gets if it should have all D pods. The size is smaller
 // while the other ReplicaSets leave too little room.
-func fullSize(d deployment, sets replicaSets, rs *appsv1.ReplicaSet) int {
-	return min(d.replicas, max(replicas(rs), room(d, sets, rs)))
+func fullSize(d deployment, sets replicaSets, goal target, rs *appsv1.ReplicaSet) int {
+	return min(goal.pods, max(replicas(rs), room(d, sets, rs)))
 }
 
 // room is how many replicas the ReplicaSet may have so that no more than D + S pods exist. Each
@@ -62,7 +62,7 @@ func room(d deployment, sets replicaSets, rs *appsv1.ReplicaSet) int {
 // policy is TerminationComplete. growing is the ReplicaSet that should grow, or nil. The pods that
 // this ReplicaSet still has to delete count, too.
 func awaitedPods(d deployment, sets replicaSets, growing *appsv1.ReplicaSet) int {
-	if !d.awaitsTermination {
+	if d.podReplacement != TerminationComplete {
 		return 0
 	}
 	awaited := sum(sets.all(), terminating)
@@ -89,13 +89,13 @@ func podsAtMost(rs *appsv1.ReplicaSet) int {
 //
 // For example, D - U is 3. v1 has 4 pods, 3 of them are available, and v2 has 1 available pod. Then
 // v1 keeps 2 pods: the unavailable pod and 1 of the 4 available pods are deleted.
-func scaleDownOld(d deployment, sets replicaSets, undone []plan.Undone) sizes {
+func scaleDownOld(sets replicaSets, goal target, undone []plan.Undone) sizes {
 	old := plan.RetryLast(sets.old, undone, plan.Targets)
 	desired := sizes{}
 
 	newUnavailable := replicas(sets.new) - reliablyAvailable(sets.new)
-	surplus := sum(sets.all(), replicas) - d.keepAvailable - newUnavailable
-	spare := spareAvailable(d, sets)
+	surplus := sum(sets.all(), replicas) - goal.keepAvailable - newUnavailable
+	spare := spareAvailable(sets, goal)
 	for _, rs := range old {
 		deleteUnavailable := max(0, min(surplus, replicas(rs)-smallestSize(rs, 0)))
 		deleteOthers := min(spare, replicas(rs)-deleteUnavailable)
@@ -124,11 +124,11 @@ func reliablyAvailable(rs *appsv1.ReplicaSet) int {
 }
 
 // spareAvailable is how many available pods may be deleted, so that D - U are left.
-func spareAvailable(d deployment, sets replicaSets) int {
-	if d.recreate || d.keepAvailable == 0 {
+func spareAvailable(sets replicaSets, goal target) int {
+	if goal.keepAvailable == 0 {
 		return math.MaxInt32
 	}
-	return max(0, sum(sets.all(), reliablyAvailable)-d.keepAvailable)
+	return max(0, sum(sets.all(), reliablyAvailable)-goal.keepAvailable)
 }
 
 // smallestSize is the smallest size at which the ReplicaSet loses no more than spare available

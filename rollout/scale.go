@@ -16,8 +16,8 @@ import (
 // scale gives the ReplicaSets their desired sizes, and keeps the revision and the annotations of
 // the new one up to date. In one plan the ReplicaSets shrink or they grow, never both. Otherwise a
 // host that carries out only a part of the plan could leave too many pods or too few.
-func scale(d deployment, sets replicaSets, desired sizes) plan.Result {
-	correctSizes(d, sets, desired)
+func scale(d deployment, sets replicaSets, goal target, desired sizes) plan.Result {
+	correctSizes(sets, goal, desired)
 	shrinks := false
 	for rs, size := range desired {
 		shrinks = shrinks || size < replicas(rs)
@@ -41,7 +41,7 @@ func scale(d deployment, sets replicaSets, desired sizes) plan.Result {
 			events = scalingEvents(rs, replicas(rs), size)
 		}
 		if rs == sets.new {
-			syncMetadata(d, sets.old, after)
+			syncMetadata(d, sets.old, goal.record, after)
 		}
 		if !reflect.DeepEqual(rs, after) && !equality.Semantic.DeepEqual(rs, after) { // the first is faster
 			updates = append(updates, plan.Update{Before: rs.DeepCopy(), After: after.DeepCopy(), Events: events})
@@ -55,8 +55,8 @@ func scale(d deployment, sets replicaSets, desired sizes) plan.Result {
 //
 // For example, v1 has 6 available pods, v2 has 5 pods that are not ready, and 4 pods have to stay
 // available. Instead of 3 and 3 pods, the ReplicaSets keep 4 and 2.
-func correctSizes(d deployment, sets replicaSets, desired sizes) {
-	spare, excess := spareAvailable(d, sets), 0
+func correctSizes(sets replicaSets, goal target, desired sizes) {
+	spare, excess := spareAvailable(sets, goal), 0
 	for _, rs := range sets.all() {
 		size, listed := desired[rs]
 		if !listed || size > replicas(rs) {

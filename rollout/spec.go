@@ -27,16 +27,10 @@ type deployment struct {
 	minAvailable     int // D - U
 	historyLimit     int // how many old ReplicaSets are kept
 	progressDeadline time.Duration
-
-	// Only applyPolicy changes these fields.
-	replicas          int    // how many pods should run: D
-	updatedReplicas   int    // how many of them the new ReplicaSet gets: D
-	keepAvailable     int    // how many available pods a scale down has to leave: D - U
-	awaitsTermination bool   // terminating pods count toward maxPods
-	record            string // the annotation kubeplan.io/rollout of the new ReplicaSet
+	podReplacement   PodReplacementPolicy
 }
 
-func newDeployment(stored *appsv1.Deployment, now time.Time) deployment {
+func newDeployment(stored *appsv1.Deployment, now time.Time, podReplacement PodReplacementPolicy) deployment {
 	spec := stored.Spec
 	d := deployment{
 		Deployment:       stored,
@@ -46,11 +40,11 @@ func newDeployment(stored *appsv1.Deployment, now time.Time) deployment {
 		desired:          int(generic.Deref(spec.Replicas, 1)),
 		historyLimit:     int(generic.Deref(spec.RevisionHistoryLimit, 10)),
 		progressDeadline: time.Duration(generic.Deref(spec.ProgressDeadlineSeconds, defaultProgressDeadline)) * time.Second,
+		podReplacement:   podReplacement,
 	}
 	surge, unavailable := resolveLimits(spec.Strategy, d.desired)
 	d.maxPods = min(d.desired+surge, math.MaxInt32)
 	d.minAvailable = d.desired - unavailable
-	d.replicas, d.updatedReplicas, d.keepAvailable = d.desired, d.desired, d.minAvailable
 	return d
 }
 

@@ -46,7 +46,9 @@ func findRefusedCreation(undone []plan.Undone) (last plan.Undone) {
 	return last
 }
 
-func calculateStatus(d deployment, sets replicaSets, refused plan.Undone, replicasChanged bool) appsv1.DeploymentStatus {
+func calculateStatus(
+	d deployment, sets replicaSets, goal target, refused plan.Undone, replicasChanged bool,
+) appsv1.DeploymentStatus {
 	stored := d.Status.DeepCopy()
 	status := appsv1.DeploymentStatus{
 		ObservedGeneration:  d.Generation,
@@ -92,14 +94,17 @@ func calculateStatus(d deployment, sets replicaSets, refused plan.Undone, replic
 		setCondition(&status, appsv1.DeploymentReplicaFailure, failure.Status, failure.Reason, failure.Message, failure.LastTransitionTime.Time)
 	}
 	if d.DeletionTimestamp == nil {
-		reportProgress(&status, d, sets, refused, replicasChanged)
+		reportProgress(&status, d, sets, goal, refused, replicasChanged)
 	}
 	return status
 }
 
 // reportProgress updates the condition Progressing. Its lastUpdateTime is when the last progress
 // was made: the deadline counts from there.
-func reportProgress(status *appsv1.DeploymentStatus, d deployment, sets replicaSets, refused plan.Undone, replicasChanged bool) {
+func reportProgress(
+	status *appsv1.DeploymentStatus, d deployment, sets replicaSets, goal target,
+	refused plan.Undone, replicasChanged bool,
+) {
 	current := findCondition(*status, appsv1.DeploymentProgressing)
 	deadline := deadlineAt(d, sets, *status)
 	subject := fmt.Sprintf("Deployment %q", d.Name)
@@ -120,7 +125,7 @@ func reportProgress(status *appsv1.DeploymentStatus, d deployment, sets replicaS
 		if current.Reason != reasonCreateError {
 			set(corev1.ConditionFalse, reasonCreateError, fmt.Sprintf("Failed to create new replica set %q: %s", refused.Action.Target().Name, refused.Refusal.Message))
 		}
-	case isComplete(d, sets, *status):
+	case isComplete(d, sets, goal, *status):
 		if current.Reason != reasonAvailable || sets.new != nil && isNewlyCreated(d, sets.new, current) {
 			set(corev1.ConditionTrue, reasonAvailable, subject+" has successfully progressed.")
 		}
@@ -159,10 +164,10 @@ func isAbout(c appsv1.DeploymentCondition, rs *appsv1.ReplicaSet) bool {
 
 // isComplete reports whether all pods are updated and available, and no other pods exist.
 // Terminating pods count only if the rollout waits for them.
-func isComplete(d deployment, sets replicaSets, status appsv1.DeploymentStatus) bool {
-	return int(status.UpdatedReplicas) == d.replicas &&
-		int(status.Replicas) == d.replicas &&
-		int(status.AvailableReplicas) == d.replicas &&
+func isComplete(d deployment, sets replicaSets, goal target, status appsv1.DeploymentStatus) bool {
+	return int(status.UpdatedReplicas) == goal.pods &&
+		int(status.Replicas) == goal.pods &&
+		int(status.AvailableReplicas) == goal.pods &&
 		awaitedPods(d, sets, nil) == 0 &&
 		status.ObservedGeneration >= d.Generation
 }
@@ -175,7 +180,8 @@ func hasProgressed(d deployment, after appsv1.DeploymentStatus) bool {
 		after.Replicas-after.UpdatedReplicas < before.Replicas-before.UpdatedReplicas ||
 		after.ReadyReplicas > before.ReadyReplicas ||
 		after.AvailableReplicas > before.AvailableReplicas ||
-		d.awaitsTermination && generic.Deref(after.TerminatingReplicas, 0) < generic.Deref(before.TerminatingReplicas, 0)
+		d.podReplacement == TerminationComplete &&
+			generic.Deref(after.TerminatingReplicas, 0) < generic.Deref(before.TerminatingReplicas, 0)
 }
 
 // deadlineAt is when a rollout that makes no progress counts as failed. It is zero if no deadline
@@ -191,15 +197,15 @@ func deadlineAt(d deployment, sets replicaSets, status appsv1.DeploymentStatus) 
 	}
 	// A custom resource with []metav1.Condition does not store lastUpdateTime. lastTransitionTime
 	// may be from an earlier rollout, so only the new pods can show that this rollout is stalled.
-	progress, isStalled := []time.Time{current.LastTransitionTime.Time}, false
+	progress, isStalled := current.LastTransitionTime.Time, false
 	for _, pod := range activePods(sets.new, sets.pods) {
-		progress = append(progress, pod.CreationTimestamp.Time, pods.AvailableAt(pod, d.Spec.MinReadySeconds))
+		progress = pods.Latest(progress, pod.CreationTimestamp.Time, pods.AvailableAt(pod, d.Spec.MinReadySeconds))
 		isStalled = isStalled || !pods.IsReady(pod)
 	}
 	if !isStalled {
 		return time.Time{}
 	}
-	return slices.MaxFunc(progress, time.Time.Compare).Add(d.progressDeadline)
+	return progress.Add(d.progressDeadline)
 }
 
 // findCondition returns the condition of a type. It is empty if there is none.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -15,18 +16,17 @@ import (
 
 // waits says what the Deployment is waiting for.
 func waits(
-	d deployment, sets replicaSets, status appsv1.DeploymentStatus,
-	refused plan.Undone, stopped *policyCondition, observed Observed,
+	d deployment, sets replicaSets, goal target, status appsv1.DeploymentStatus, refused plan.Undone,
 ) plan.Result {
 	var result plan.Result
 	if deadline := deadlineAt(d, sets, status); deadline.After(d.now) {
 		result.Wake = deadline
 	}
-	available, updated := 0, d.updatedReplicas
+	available, updated, stopped := 0, goal.updated, goal.condition
 	if sets.new != nil {
 		available = int(sets.new.Status.AvailableReplicas)
 	}
-	isCanaryTooLarge := sets.stable != nil && sets.new != nil && replicas(sets.new) > updated
+	isCanaryTooLarge := goal.stable != nil && sets.new != nil && replicas(sets.new) > updated
 	wait := func(blocker plan.Blocker, format string, args ...any) {
 		result.Actions = append(result.Actions, plan.Wait{For: blocker, Object: d.owner.Ref(), Reason: fmt.Sprintf(format, args...)})
 	}
@@ -37,19 +37,19 @@ func waits(
 		wait(plan.WaitNamespace, "the new ReplicaSet does not exist, and the namespace is being deleted")
 	case stopped != nil && stopped.wait.For != "":
 		wait(stopped.wait.For, "%s", stopped.wait.Reason)
-	case isComplete(d, sets, status):
+	case isComplete(d, sets, goal, status):
 	case d.Spec.Paused && (sets.new == nil || slices.ContainsFunc(sets.old, func(rs *appsv1.ReplicaSet) bool { return replicas(rs) > 0 })):
 		wait(plan.WaitPerson, "the Deployment is paused: resume it to go on")
-	case stopped.isPartitionReached() && int(status.Replicas) == d.replicas && int(status.AvailableReplicas) == d.replicas:
+	case stopped.isPartitionReached() && int(status.Replicas) == goal.pods && int(status.AvailableReplicas) == goal.pods:
 	case d.recreate && sets.oldPodsMayRun():
 		wait(plan.WaitPodGone, "old pods still run: with the strategy Recreate, new pods start after they are gone")
 	case sets.new != nil && sets.new.DeletionTimestamp != nil:
 		result.Actions = append(result.Actions, waitUntilGone(sets.new))
 	case available < updated:
-		wait(plan.WaitPodReady, "%d of %d new pods are available%s", available, updated, whyNotAvailable(d, sets.new, status, observed))
-	case isCanaryTooLarge && int(sets.stable.Status.AvailableReplicas) < replicas(sets.stable):
+		wait(plan.WaitPodReady, "%d of %d new pods are available%s", available, updated, whyNotAvailable(d, sets.new, status, sets.pods))
+	case isCanaryTooLarge && int(goal.stable.Status.AvailableReplicas) < replicas(goal.stable):
 		wait(plan.WaitPodReady, "pods go back to the stable revision, and %d of its %d pods are available%s",
-			sets.stable.Status.AvailableReplicas, replicas(sets.stable), whyNotAvailable(d, sets.stable, status, observed))
+			goal.stable.Status.AvailableReplicas, replicas(goal.stable), whyNotAvailable(d, goal.stable, status, sets.pods))
 	default:
 		wait(plan.WaitPodGone, "all new pods are available, but other pods still run")
 	}
@@ -57,14 +57,14 @@ func waits(
 }
 
 // whyNotAvailable says why new pods are not available. The result is empty if the cause is unknown.
-func whyNotAvailable(d deployment, newReplicaSet *appsv1.ReplicaSet, status appsv1.DeploymentStatus, observed Observed) string {
+func whyNotAvailable(d deployment, newReplicaSet *appsv1.ReplicaSet, status appsv1.DeploymentStatus, observed []*corev1.Pod) string {
 	if failure := findCondition(status, appsv1.DeploymentReplicaFailure); failure.Message != "" {
 		return ": " + failure.Message
 	}
 	if newReplicaSet == nil {
 		return ""
 	}
-	why, waiting := pods.WhyNotReady(newReplicaSet, observed.Pods), newReplicaSet.Status.ReadyReplicas-newReplicaSet.Status.AvailableReplicas
+	why, waiting := pods.WhyNotReady(newReplicaSet, observed), newReplicaSet.Status.ReadyReplicas-newReplicaSet.Status.AvailableReplicas
 	if why == "" && waiting > 0 {
 		return fmt.Sprintf(": %d are ready, but minReadySeconds (%d) has not passed", waiting, d.Spec.MinReadySeconds)
 	}
