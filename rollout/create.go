@@ -26,8 +26,8 @@ func createNewReplicaSet(
 	rs := newReplicaSet(d, name, hashOf(collisionCount))
 	revisions.RecordRequest(&rs.ObjectMeta, &d.Spec.Template)
 	size := min(goal.updated, room(d, sets, nil))
-	if stableLacksPods(d, sets, goal) {
-		size = 0
+	if goal.stable != nil && goal.updated < d.desired && replicas(goal.stable) < stableClaim(d, sets, goal) {
+		size = 0 // a canary must not take the room that the stable revision needs
 	}
 	setReplicas(d, rs, size)
 	syncMetadata(d, sets.old, goal.record, rs)

@@ -7,26 +7,22 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
-	"github.com/kubeplan/kubeplan/plan"
 )
 
 // replicasHaveChanged reports whether spec.replicas has changed since the ReplicaSets were scaled.
-// A ReplicaSet that the API server refuses to change does not count: the other ReplicaSets continue
-// the rollout. That has a price if one edit raises spec.replicas and sets a broken template: after
-// one refusal, the new ReplicaSet takes the additional pods, unless a Partition reserves them.
-func replicasHaveChanged(d deployment, sets replicaSets, undone []plan.Undone) bool {
+// The rollout then waits, even if the API server refuses the scaling. Otherwise a broken new
+// ReplicaSet would take the additional pods, and never give them back.
+func replicasHaveChanged(d deployment, sets replicaSets) bool {
 	active := sets.active()
 	if d.recreate && len(active) > 1 {
 		return false // Recreate scales all but one of them to 0 anyway
 	}
-	return slices.ContainsFunc(active, func(rs *appsv1.ReplicaSet) bool {
-		return recordsOtherReplicas(d, rs) && !plan.IsRefused(rs, undone)
-	})
+	return slices.ContainsFunc(active, d.wasScaledSince)
 }
 
-// recordsOtherReplicas reports whether the ReplicaSet was last scaled for another spec.replicas of
-// the Deployment. Its annotation deployment.kubernetes.io/desired-replicas records that number.
-func recordsOtherReplicas(d deployment, rs *appsv1.ReplicaSet) bool {
+// wasScaledSince reports whether spec.replicas has changed since the ReplicaSet was last scaled.
+// Its annotation deployment.kubernetes.io/desired-replicas records the number of that time.
+func (d deployment) wasScaledSince(rs *appsv1.ReplicaSet) bool {
 	recorded, ok := numberIn(rs, revisions.DesiredReplicasAnnotation)
 	return ok && recorded != d.desired
 }
@@ -43,7 +39,11 @@ func distribute(d deployment, sets replicaSets, goal target) sizes {
 	case len(active) == 0:
 		return nil
 	case len(active) == 1:
-		return sizes{active[0]: fullSize(d, sets, goal, active[0])}
+		size := fullSize(d, sets, goal, active[0])
+		if active[0] != sets.new && size < goal.pods && slices.ContainsFunc(all, isBehind) {
+			return nil // A write would end the scaling, and the new ReplicaSet would get the room.
+		}
+		return sizes{active[0]: size}
 	case newHasAll:
 		return replaceAll(d, sets, goal)
 	case d.recreate:
@@ -77,7 +77,7 @@ func distributeInProportion(d deployment, sets replicaSets, active []*appsv1.Rep
 		slices.Reverse(active)
 	}
 	slices.SortStableFunc(active, func(a, b *appsv1.ReplicaSet) int { return replicas(b) - replicas(a) })
-	desired := sizes{}
+	desired, largest := sizes{}, active[0]
 	for _, rs := range active {
 		before, ok := numberIn(rs, revisions.MaxReplicasAnnotation)
 		if !ok || before == 0 { // a user removed the annotation
@@ -92,8 +92,12 @@ func distributeInProportion(d deployment, sets replicaSets, active []*appsv1.Rep
 		}
 		desired[rs] = replicas(rs) + share
 		change -= share
+		// If only the write of the largest ReplicaSet has failed, a smaller one may have passed it.
+		if change > 0 && d.wasScaledSince(rs) && !d.wasScaledSince(largest) && desired[rs] >= desired[largest] {
+			largest = rs
+		}
 	}
-	desired[active[0]] = max(0, desired[active[0]]+change)
+	desired[largest] = max(0, desired[largest]+change)
 	return desired
 }
 

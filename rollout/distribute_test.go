@@ -38,6 +38,22 @@ func TestScale(t *testing.T) {
 		{name: "where the sum shrinks, none grows", d: web(2, limits(1, 0)), sets: sets(set("v1 2/0/0", scaledFor("3", "1")), set("v2 2/2/1", scaledFor("2", "3"))), want: "v1 2->1"},
 		{name: "a ReplicaSet that has D replicas already records it: otherwise the rollout would never begin", d: web(5), sets: sets(set("v1 5/5/5", scaledFor("3", "4"))), want: "annotate v1"},
 		{name: "Recreate distributes nothing", d: web(5, recreate), sets: sets(set("v1 2/2/2", scaledFor("3", "3")), set("v2 2/2/2", scaledFor("3", "3"))), want: "annotate v2, v1 2->0"},
+		{
+name: "after a failed write, the rest still goes to the ReplicaSet that was the largest",
+d: web(13, limits(4, 0)),
+sets: sets(
+set("v0 3/3/3", scaledFor("4", "5")),
+set("v1 3/3/3", scaledFor("13", "17")),
+set("v2 3/0/0", scaledFor("13", "17")),
+),
+want: "v0 3->11",
+},
+{
+name: "an old ReplicaSet does not lose its scale-up while the new one has no status",
+d: web(20, limits(0, 1)),
+sets: sets(set("v1 4/4/4", scaledFor("4", "4")), set("v2 0/0/0", behind)),
+want: "",
+},
 
 		{name: "paused: no new ReplicaSet", d: web(3, paused), sets: sets(set("v1 3/3/3")), want: ""},
 		{name: "paused: the size follows spec.replicas", d: web(4, paused), sets: sets(set("v1 3/3/3")), want: "v1 3->4"},
@@ -87,4 +103,12 @@ func TestScaleDownProperties(t *testing.T) {
 			t.Errorf("%d available pods stay, and %d are desired", available, desired)
 		}
 	}
+}
+
+func TestRefusedScaleUpOfAStuckRollout(t *testing.T) {
+	s := begin(t, 3, 4, "")
+	s.image("bad", 2*minute)
+	s.refuse(0, 1)
+	s.scale(20, 5*minute)
+	s.has("bad:10 v1:15")
 }

@@ -14,8 +14,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/why"
@@ -31,12 +35,19 @@ type story struct {
 	t       *testing.T
 	created map[string]int // pods by image
 	log     []string
+	broken  map[string]string // what went wrong first, by the name of the guarantee
 }
 
-// emptyStory has no Deployment yet.
-func emptyStory(t *testing.T, nodes int) *story {
-	s := &story{Cluster: sim.New(sim.Options{Nodes: nodes}), t: t, created: map[string]int{}}
+// emptyStory has no Deployment yet. If mistake is not nil, the planner makes that mistake.
+func emptyStory(t *testing.T, nodes int, mistake plannertest.Mistake) *story {
+	s := &story{Cluster: sim.New(sim.Options{Nodes: nodes}), t: t}
+	s.created, s.broken = map[string]int{}, map[string]string{}
 	for _, kind := range workloads.All()[:2] {
+		if healthy := kind.Plan; mistake != nil && kind.Name == "Deployment" {
+			kind.Plan = func(d plan.Object, observed workloads.Observed) (workloads.Result, error) {
+				return mistake(healthy, d, observed)
+			}
+		}
 		s.AddHost(kind)
 	}
 	s.SetImage("", components.Behavior{Ready: 10 * time.Second, Stop: 2 * time.Second})
@@ -51,7 +62,10 @@ func emptyStory(t *testing.T, nodes int) *story {
 
 // begin runs the image v1 with the default strategy.
 func begin(t *testing.T, nodes int, replicas int32, policy string, edits ...editDeployment) *story {
-	s := emptyStory(t, nodes)
+	return emptyStory(t, nodes, nil).begin(replicas, policy, edits...)
+}
+
+func (s *story) begin(replicas int32, policy string, edits ...editDeployment) *story {
 	d := web(replicas)
 	d.ObjectMeta = metav1.ObjectMeta{Namespace: "default", Name: "web", Annotations: map[string]string{workloads.PolicyAnnotation: policy}}
 	d.Spec.Template, d.Spec.Strategy = template("v1"), appsv1.DeploymentStrategy{}
@@ -80,8 +94,9 @@ func (s *story) web() *appsv1.Deployment {
 
 func (s *story) edit(what string, wait time.Duration, change editDeployment) {
 	s.must(sim.Edit(s.Cluster, "default", "web", change))
+	s.log = append(s.log, what)
 	s.Advance(wait)
-	s.log = append(s.log, fmt.Sprintf("%s, %s later: %s", what, wait, s.pods()))
+	s.log[len(s.log)-1] += fmt.Sprintf(", %s later: %s", wait, s.pods())
 }
 
 func (s *story) image(image string, wait time.Duration) {
@@ -112,6 +127,64 @@ func (s *story) count() map[string]int {
 		}
 	}
 	return count
+}
+
+// readyPods returns the ready pods whose image begins with a prefix.
+func (s *story) readyPods(prefix string) []*corev1.Pod {
+	return generic.Filter(sim.List[*corev1.Pod](s.Cluster, "default"), func(pod *corev1.Pod) bool {
+		return pods.IsActive(pod) && pods.IsReady(pod) && strings.HasPrefix(imageOf(&pod.Spec), prefix)
+	})
+}
+
+// evict deletes the ready pods of an image, one by one.
+func (s *story) evict(image string) {
+	for _, pod := range s.readyPods(image) {
+		_ = s.RequestEviction("default", pod.Name) // the pod may be gone
+		s.Advance(15 * time.Second)
+	}
+	s.log = append(s.log, fmt.Sprintf("the pods of %s are evicted: %s", image, s.pods()))
+}
+
+// failProbes makes pods unready for a while.
+func (s *story) failProbes(list []*corev1.Pod, duration time.Duration) {
+	for _, pod := range list {
+		s.must(s.SetPodReady("default", pod.Name, false))
+	}
+	s.Advance(duration)
+	for _, pod := range list {
+		_ = s.SetPodReady("default", pod.Name, true) // the pod may be gone
+	}
+}
+
+func (s *story) cordon(node string, isCordoned bool) {
+	s.log = append(s.log, fmt.Sprintf("%s is cordoned: %t", node, isCordoned))
+	s.must(sim.Edit(s.Cluster, "", node, func(n *corev1.Node) { n.Spec.Unschedulable = isCordoned }))
+}
+
+// refuse lets some updates of ReplicaSets succeed, and refuses the next ones.
+func (s *story) refuse(skip, times int) {
+	s.log = append(s.log, fmt.Sprintf("%d updates will be refused, after %d others", times, skip))
+	s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: times, Answer: func(target plan.Ref) error {
+		if skip--; skip >= 0 {
+			return nil
+		}
+		return apiserver.OverQuota(target)
+	}})
+}
+
+// demand notes that a guarantee is broken, unless isKept is true. The story goes on, so that one
+// guarantee does not hide another.
+func (s *story) demand(guarantee string, isKept bool, format string, args ...any) {
+	if !isKept && s.broken[guarantee] == "" {
+		s.broken[guarantee] = fmt.Sprintf(format, args...) + "\n" + strings.Join(s.log, "\n")
+	}
+}
+
+func total(count map[string]int) (sum int) {
+	for _, n := range count {
+		sum += n
+	}
+	return sum
 }
 
 // pods tells the pods as "v1:3 v2:1".

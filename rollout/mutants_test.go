@@ -2,13 +2,13 @@ package rollout_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -24,14 +24,8 @@ func TestCommonMutants(t *testing.T) {
 func TestDeploymentMutants(t *testing.T) {
 	const safe, formulas = "every subset is safe", "formulas hold"
 	plannertest.CheckMutants(t, plantest.Deployments(), []plannertest.Mutant{
-		{Name: "does not wait until old pods are deleted", Rule: safe,
-			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) { rs.Status.Replicas = 0 })},
 		{Name: "trusts a status that is behind", Rule: safe,
 			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) { rs.Status.ObservedGeneration = rs.Generation })},
-		{Name: "takes ready pods for broken ones before they are available", Rule: safe,
-			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
-				rs.Status.ReadyReplicas = rs.Status.AvailableReplicas
-			})},
 		{Name: "relies on the pods of a ReplicaSet that is being deleted", Rule: safe,
 			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
 				if metav1.GetControllerOf(rs) != nil {
@@ -87,24 +81,6 @@ func TestDeploymentMutants(t *testing.T) {
 	})
 }
 
-// A planner that forgets a policy breaks the bound of the policy.
-func TestForgottenPolicies(t *testing.T) {
-	for name, forget := range map[string]func(*rollout.Policy){
-		"partition":            func(p *rollout.Policy) { p.Partition = intstr.IntOrString{} },
-		"podReplacementPolicy": func(p *rollout.Policy) { p.PodReplacementPolicy = "" },
-	} {
-		subject := plantest.Deployments()
-		healthy := subject.Kind
-		subject.Kind = func(policy any) workloads.Kind {
-			p, _ := policy.(rollout.Policy)
-			forget(&p)
-			return healthy(p)
-		}
-		plannertest.CheckMutants(t, subject, []plannertest.Mutant{{Name: name, Rule: "every subset is safe",
-			Mistake: plannertest.Spoil(func(plan.Object, workloads.Observed, *workloads.Result) {})}})
-	}
-}
-
 // seeingReplicaSets makes a mutant that sees other ReplicaSets than there are.
 func seeingReplicaSets(change func(*appsv1.ReplicaSet)) plannertest.Mistake {
 	return plannertest.Observing(func(obj, _ plan.Object) {
@@ -128,21 +104,6 @@ func scale(rs *appsv1.ReplicaSet, by int32) plan.Action {
 	return plan.Update{Before: rs, After: after}
 }
 
-func TestStrictMutants(t *testing.T) {
-	const order = "the order is kept"
-	plannertest.CheckMutants(t, plannertest.Subjects["Deployment"], []plannertest.Mutant{
-		{Name: "shrinks the newest old ReplicaSet first", Rule: order,
-			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
-				rs.CreationTimestamp = metav1.Unix(4e9-rs.CreationTimestamp.Unix(), 0)
-			})},
-		{Name: "forgets the shares", Rule: order,
-			Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
-				delete(rs.Annotations, "deployment.kubernetes.io/desired-replicas")
-			})},
-		{Name: "starts new pods beside an old orphan", Rule: "every subset is safe", Mistake: ignoresRefusedOrphans},
-	})
-}
-
 // ignoresRefusedOrphans does not wait for the pods of a ReplicaSet that it could not adopt.
 func ignoresRefusedOrphans(
 	healthy plannertest.Planner, w plan.Object, observed workloads.Observed,
@@ -155,4 +116,35 @@ func ignoresRefusedOrphans(
 		})
 	}
 	return healthy(w, observed)
+}
+
+// forgetting makes a mutant that reads a field of the policy annotation as false.
+func forgetting(field string) plannertest.Mistake {
+	return plannertest.Misreading(func(d *appsv1.Deployment) {
+		policy := d.Annotations[workloads.PolicyAnnotation]
+		d.Annotations[workloads.PolicyAnnotation] = strings.Replace(policy, field+": true", field+": false", 1)
+	})
+}
+
+func ignoresThePolicy(_ plannertest.Planner, d plan.Object, observed workloads.Observed) (workloads.Result, error) {
+	return workloads.Deployment(rollout.Policy{}).Plan(d, observed)
+}
+
+// neverScaling makes a mutant that leaves out some updates of ReplicaSets.
+func neverScaling(isLeftOut func(image string, by int32) bool) plannertest.Mistake {
+	return plannertest.Silently(func(a plan.Action) bool {
+		update, updates := a.(plan.Update)
+		return updates && isLeftOut(imageOf(&update.After.(*appsv1.ReplicaSet).Spec.Template.Spec), scaledBy(a))
+	})
+}
+
+// skipsRefusedScaling continues the rollout as if a refused ReplicaSet had been scaled.
+func skipsRefusedScaling(
+	healthy plannertest.Planner, d plan.Object, observed workloads.Observed,
+) (workloads.Result, error) {
+	return seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
+		if plan.IsRefused(rs, observed.Undone) {
+			delete(rs.Annotations, prefix+"desired-replicas")
+		}
+	})(healthy, d, observed)
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
-	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -58,7 +57,7 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	sets := observe(d, observed)
 	goal := applyPolicy(d, sets, observed, policy)
 	refused := findRefusedCreation(observed.Undone)
-	replicasChanged := replicasHaveChanged(d, sets, observed.Undone)
+	replicasChanged := replicasHaveChanged(d, sets)
 	status := calculateStatus(d, sets, goal, refused, replicasChanged)
 	event := goal.condition.report(d, sets, &status)
 
@@ -70,12 +69,12 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	case goal.finished != nil:
 		next = removeRecord(goal.finished)
 	case sets.new != nil, d.Spec.Paused, replicasChanged, d.recreate && sets.oldPodsMayRun():
-		next = resize(d, sets, goal, observed.Undone)
+		next = scale(d, sets, goal, nextSizes(d, sets, goal, observed.Undone))
 	case !plan.NamespaceTerminating(refused):
 		if refused.Refusal == nil { // the next plan reports the new ReplicaSet
 			status = *d.Status.DeepCopy()
 		} else if goal.final != nil { // a drain or a partition must not wait for a refused ReplicaSet
-			next = resize(d, sets, goal, observed.Undone)
+			next = scale(d, sets, goal, nextSizes(d, sets, goal, observed.Undone))
 		}
 		if next.Empty() {
 			next, status.CollisionCount = createNewReplicaSet(d, sets, goal, observed)
@@ -100,23 +99,13 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	), status}, nil
 }
 
-// resize scales the ReplicaSets that exist. If earlier refusals leave nothing to do, it plans again
-// without them, so that the refused writes are tried again.
-func resize(d deployment, sets replicaSets, goal target, undone []plan.Undone) plan.Result {
-	next := scale(d, sets, goal, nextSizes(d, sets, goal, undone))
-	if refusals.MayHideWork(next, undone) {
-		return scale(d, sets, goal, nextSizes(d, sets, goal, nil))
-	}
-	return next
-}
-
-// nextSizes returns the next sizes of the ReplicaSets that exist. If the API server has refused to
-// change a ReplicaSet, the other ReplicaSets are scaled first.
+// nextSizes returns the next sizes of the ReplicaSets that exist. A refusal changes only which
+// ReplicaSet is scaled first. It never gives the room of one ReplicaSet to another.
 func nextSizes(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
 	switch {
 	case goal.final != nil:
 		return converge(d, sets, goal, undone)
-	case d.Spec.Paused || replicasHaveChanged(d, sets, undone):
+	case d.Spec.Paused || replicasHaveChanged(d, sets):
 		return distribute(d, sets, goal)
 	case d.recreate:
 		return replaceAll(d, sets, goal)

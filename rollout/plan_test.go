@@ -21,7 +21,7 @@ func TestOwnership(t *testing.T) {
 	})
 }
 
-// An object that the API server always refuses does not delay the others.
+// An object that the API server always refuses delays the others only if they could take its room.
 func TestRefusals(t *testing.T) {
 	refused := func(rs *appsv1.ReplicaSet) []plan.Undone {
 		return []plan.Undone{{Action: plan.Update{Before: rs, After: rs}, Refusal: &metav1.Status{Reason: metav1.StatusReasonForbidden}}}
@@ -40,7 +40,7 @@ func TestRefusals(t *testing.T) {
 			set("v2 5/0/0", scaledFor("10", "12")), sets(set("v1 4/4/4", scaledFor("5", "7"))), "v2 5->3"},
 		{"a refused annotation is tried again", web(3), set("v2 3/3/3", scaledFor("2", "3")), nil, "annotate v2"},
 		{"an old ReplicaSet that cannot be scaled", web(4), set("v0 2/2/2"), sets(set("v1 2/2/2"), set("v2 1/1/1")), "v1 2->0"},
-		{"an old ReplicaSet that cannot record a change of spec.replicas", web(4), set("v0 2/2/2", scaledFor("3", "4")), sets(set("v1 2/2/2"), set("v2 1/1/1")), "annotate v0, v1 2->0"},
+		{"an old ReplicaSet that cannot follow spec.replicas stops the rollout", web(4), set("v0 2/2/2", scaledFor("3", "4")), sets(set("v1 2/2/2"), set("v2 1/1/1")), "annotate v0"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			observed := rollout.Observed{ReplicaSets: append(test.others, test.refused), Undone: refused(test.refused)}

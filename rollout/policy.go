@@ -119,11 +119,10 @@ type Policy struct {
 	// rollout status" waits as long as old pods are kept.
 	//
 	//   - Lower the Partition to continue. If you raise it, pods go back to the stable revision.
-	//     That waits while a broken canary uses up maxSurge beside the pods of an earlier canary.
 	//   - If replicas changes, the pods are divided again. A paused canary can shrink, but not grow.
-	//     If the canary has an unavailable pod or no pod, a scale-up first gives the stable
-	//     revision the pods that minimum availability needs. The canary replaces them as in a
-	//     rolling update.
+	//   - While the canary has too few available pods for minimum availability, the stable revision
+	//     gets free room first. The canary replaces these pods as in a rolling update. A canary pod
+	//     that recovers has to be ready for a minute first, which needs [Observed].Pods.
 	//   - A further change of the template replaces the canary. The stable revision stays.
 	//   - The stable revision keeps its pods even if they are broken. They can block the rollout
 	//     without the condition RolloutHeld. To roll out a fix, set the Partition to 0.

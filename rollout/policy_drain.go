@@ -34,7 +34,7 @@ func (goal *target) surgeOnDrain(d deployment, sets replicaSets, observed Observ
 	case goal.final == nil:
 		goal.updated = goal.pods
 	case goal.stable != nil:
-		goal.addReplacements(sets, replacements, observed)
+		goal.addReplacements(d, sets, replacements, observed)
 	}
 }
 
@@ -45,11 +45,11 @@ func countReplacements(d deployment, list []*appsv1.ReplicaSet, observed Observe
 }
 
 // addReplacements gives each replacement the revision of the pod that leaves, so that a drain does
-// not change the share of the canary. If the final size of that revision is 0, the replacement gets
-// the stable revision.
-func (goal *target) addReplacements(sets replicaSets, left int, observed Observed) {
+// not change the share of the canary. If the final size of that revision is 0, or if the Deployment
+// is paused, the replacement gets the stable revision.
+func (goal *target) addReplacements(d deployment, sets replicaSets, left int, observed Observed) {
 	for _, rs := range sets.all() {
-		if rs != goal.stable && goal.final[rs] > 0 {
+		if rs != goal.stable && goal.final[rs] > 0 && !d.Spec.Paused {
 			own := min(len(activePods(rs, observed.Leaving)), left)
 			goal.final[rs] += own
 			left -= own
@@ -65,7 +65,7 @@ func (goal *target) workingReplicaSet(sets replicaSets) *appsv1.ReplicaSet {
 	if goal.final == nil {
 		working = mostAvailable(sets.old)
 	}
-	if working == nil || replicas(working) == 0 || working.Status.AvailableReplicas == 0 {
+	if working == nil || working == sets.new || replicas(working) == 0 || working.Status.AvailableReplicas == 0 {
 		return nil
 	}
 	return working

@@ -1,6 +1,7 @@
 package rollout_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -13,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
@@ -20,7 +22,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// These tests check the sentences of the comment of Policy. Each event meets a passing fault. Other
+// This model predicts what the comment of Policy promises. Each event meets a passing fault. Other
 // troubles last: an image is missing, pods or ReplicaSets are refused, a node is cordoned. The
 // checks see only pods and conditions, and never what the planner records.
 
@@ -52,29 +54,37 @@ type history struct {
 	former    string // the revision that was stable before
 	isUndo    bool   // the current revision was rolled out before
 	isAborted bool
-	isRaised  bool   // the partition was raised, and the stable revision does not have its pods yet
 	cordoned  string // a node
 	isFull    bool   // the API server refuses all new pods
 }
 
-func (h *history) pick(values ...int) int { return values[h.chance.IntN(len(values))] }
+// playPolicies combines the policies at random. Even the first revision may be broken.
+func playPolicies(t *testing.T, chance *rand.Rand, mistake plannertest.Mistake) *story {
+	h := drawHistory(t, chance, mistake)
+	h.begin(pick(chance, goodImage, goodImage, goodImage, goodImage, missingImage, refusedPods))
+	for range 8 {
+		h.failOnce(pick(chance, 0, 1))
+		h.randomEvent()
+		h.rest()
+	}
+	return h.story
+}
 
-func drawHistory(seed uint64) *history {
-	h := &history{chance: rand.New(rand.NewPCG(seed, 3))}
-	h.replicas, h.percent, h.surge = h.pick(2, 2, 3, 4), h.pick(0, 25, 50, 75), h.pick(0, 1, 1, 1, 2)
-	h.unavailable = max(h.pick(0, 0, 1), 1-h.surge)
-	h.aborts, h.surges = h.pick(0, 1, 1) == 1, h.pick(0, 1, 1) == 1
+func drawHistory(t *testing.T, chance *rand.Rand, mistake plannertest.Mistake) *history {
+	h := &history{story: emptyStory(t, 4, mistake), chance: chance}
+	h.replicas, h.percent, h.surge = pick(h.chance, 2, 2, 3, 4), pick(h.chance, 0, 25, 50, 75), pick(h.chance, 0, 1, 1, 1, 2)
+	h.unavailable = max(pick(h.chance, 0, 0, 1), 1-h.surge)
+	h.aborts, h.surges = pick(chance, true, true, false), pick(chance, true, true, false)
 	if !h.aborts && h.percent == 0 {
 		h.percent = 50
 	}
-	h.otherPolicies = []string{"", ", makeRoomAfter: 2m", ", podReplacementPolicy: TerminationComplete"}[h.pick(0, 1, 2)]
-	h.lag = time.Duration(h.pick(0, 1500)) * time.Millisecond
+	h.otherPolicies = pick(h.chance, "", ", makeRoomAfter: 2m", ", podReplacementPolicy: TerminationComplete")
+	h.lag = time.Duration(pick(h.chance, 0, 1500)) * time.Millisecond
 	return h
 }
 
 // begin creates the Deployment with an image of a kind.
-func (h *history) begin(t *testing.T, kind string) {
-	h.story = emptyStory(t, 4)
+func (h *history) begin(kind string) {
 	h.OnNew(h.admit)
 	h.OnWrite(h.checkWrite)
 	h.Lag("replicaset", "", h.lag)
@@ -124,7 +134,7 @@ func (h *history) admit(obj plan.Object) error {
 // 1000 s, as in Kubernetes, so several faults would last longer than the deadline.
 func (h *history) failOnce(skip int) {
 	webhookDown := func(plan.Ref) error { return apierrors.NewInternalError(errors.New("no webhook")) }
-	answer := []func(plan.Ref) error{apiserver.Modified, apiserver.OverQuota, webhookDown}[h.pick(0, 1, 2)]
+	answer := pick(h.chance, apiserver.Modified, apiserver.OverQuota, webhookDown)
 	if h.is(refusedSet) && h.faults > 0 {
 		return
 	}
@@ -139,43 +149,42 @@ func (h *history) failOnce(skip int) {
 }
 
 func (h *history) randomEvent() {
-	switch h.pick(0, 0, 0, 1, 2, 3, 3, 4, 4, 5, 6, 7, 7, 8, 8) {
-	case 0:
-		h.setImage(h.newImage(imageKinds[h.pick(0, 0, 0, 1, 2, 3)]), 0)
-	case 1:
-		h.setReplicas(h.pick(2, 3, 5))
-	case 2:
-		h.scaleToZeroAndBack()
-	case 3:
-		percent := h.pick(0, 25, 50, 75, 100)
-		if percent > h.percent && h.pick(0, 1) == 1 {
-			h.setPartitionWhileFull(percent)
-		} else if percent > 0 || h.aborts { // without both policies, no revision is stable
-			h.setPartition(percent, 0)
-		}
-	case 4:
-		if h.cordoned == "" {
-			h.cordonNodeOf([]string{h.stable, h.current}[h.pick(0, 1)])
-		} else {
-			h.setCordon(h.cordoned, false)
-		}
-	case 5:
-		if h.stable != "" {
-			h.setImage(h.stable, 0)
-		}
-	case 6:
-		if pod := h.podOf(h.current); pod != nil && pods.IsReady(pod) {
-			h.log = append(h.log, pod.Name+" fails one probe")
-			h.must(h.SetPodReady("default", pod.Name, false))
-			h.Advance(5 * time.Second)
-			h.must(h.SetPodReady("default", pod.Name, true))
-		}
-	case 7:
-		h.editWhileHostIsDown()
-	case 8:
-		if h.former != "" {
-			h.setImage(h.former, 0)
-		}
+	happen(h.chance, map[string]event{
+		"set a good image":            {weight: 2, happen: func() { h.setImage(h.newImage(goodImage), 0) }},
+		"set any image":               {weight: 2, happen: func() { h.setImage(h.newImage(pick(h.chance, imageKinds...)), 0) }},
+		"revert":                      {weight: 1, happen: func() { h.setImage(cmp.Or(h.stable, h.current), 0) }},
+		"roll back further":           {weight: 2, happen: func() { h.setImage(cmp.Or(h.former, h.current), 0) }},
+		"scale":                       {weight: 1, happen: func() { h.setReplicas(pick(h.chance, 2, 3, 5)) }},
+		"scale to 0 and back":         {weight: 1, happen: h.scaleToZeroAndBack},
+		"move the partition":          {weight: 2, happen: h.movePartition},
+		"cordon or uncordon":          {weight: 2, happen: h.toggleCordon},
+		"fail a probe":                {weight: 2, happen: h.failOneProbe},
+		"edit while the host is down": {weight: 2, happen: h.editWhileHostIsDown},
+	})
+}
+
+func (h *history) movePartition() {
+	percent := pick(h.chance, 0, 25, 50, 75, 100)
+	if percent > h.percent && pick(h.chance, true, false) {
+		h.setPartitionWhileFull(percent)
+	} else if percent > 0 || h.aborts { // without both policies, no revision is stable
+		h.setPartition(percent, 0)
+	}
+}
+
+func (h *history) toggleCordon() {
+	if h.cordoned == "" {
+		h.cordonNodeOf(pick(h.chance, h.stable, h.current))
+	} else {
+		h.setCordon(h.cordoned, false)
+	}
+}
+
+func (h *history) failOneProbe() {
+	if ready := h.readyPods(""); len(ready) > 0 {
+		pod := pick(h.chance, ready...)
+		h.log = append(h.log, "a pod of "+imageOf(&pod.Spec)+" fails a probe")
+		h.failProbes([]*corev1.Pod{pod}, 5*time.Second)
 	}
 }
 
@@ -204,11 +213,11 @@ func (h *history) editWhileHostIsDown() {
 		h.former, h.stable = h.stable, image
 	}
 	h.setPartition(percent, 0)
-	h.setImage(h.newImage(imageKinds[h.pick(0, 0, 1)]), 0)
-	if h.pick(0, 1) == 1 {
-		h.setReplicas(h.pick(2, 3, 5))
+	h.setImage(h.newImage(pick(h.chance, goodImage, goodImage, missingImage)), 0)
+	if pick(h.chance, true, false) {
+		h.setReplicas(pick(h.chance, 2, 3, 5))
 	}
-	if h.pick(0, 1) == 1 && h.former != "" {
+	if pick(h.chance, true, false) && h.former != "" {
 		h.setImage(h.former, 0)
 	}
 }
@@ -231,7 +240,6 @@ func (h *history) scaleToZeroAndBack() {
 }
 
 func (h *history) setPartition(percent int, wait time.Duration) {
-	h.isRaised = h.isRaised || percent > h.percent
 	h.percent = percent
 	h.policy(h.annotation(), wait)
 }
@@ -255,8 +263,7 @@ func (h *history) setCordon(node string, isCordoned bool) {
 	if isCordoned {
 		h.cordoned = node
 	}
-	h.log = append(h.log, fmt.Sprintf("%s is cordoned: %t", node, isCordoned))
-	h.must(sim.Edit(h.Cluster, "", node, func(n *corev1.Node) { n.Spec.Unschedulable = isCordoned }))
+	h.cordon(node, isCordoned)
 }
 
 // canary is how many pods the partition leaves for the current revision.
@@ -273,20 +280,13 @@ func (h *history) rest() {
 		h.isAborted = h.isAborted || h.aborts && h.stable != "" && h.canary() > 0
 	}
 	h.checkPromises()
-	h.isRaised = h.isRaised && h.count()[h.stable] < h.replicas-h.canary()
-}
-
-func (h *history) promise(sentence string, isKept bool) {
-	h.t.Helper()
-	if !isKept {
-		h.t.Fatalf("not true: %s\n%s\n%+v", sentence, strings.Join(h.log, "\n"), h.web().Status.Conditions)
-	}
 }
 
 // checkWrite checks what holds at every moment.
 func (h *history) checkWrite(w sim.Write) {
 	if pod, isPod := w.After.(*corev1.Pod); isPod && w.Before == nil {
-		h.promise("the aborted revision is not scaled up", !h.isAborted || imageOf(&pod.Spec) != h.current)
+		h.demand("Abort", !h.isAborted || imageOf(&pod.Spec) != h.current,
+			"want: the aborted revision is not scaled up")
 	}
 }
 
@@ -307,53 +307,42 @@ func (h *history) checkPartitionReached() {
 	if h.reason("RolloutHeld") == "PartitionReached" {
 		_, replacements := h.observe()
 		size := h.count()[h.current]
-		h.promise("PartitionReached: the canary has its size", h.canary() <= size && size <= h.canary()+replacements)
+		h.demand("StableRevision", h.canary() <= size && size <= h.canary()+replacements,
+			"want: PartitionReached: the canary has its size")
 	}
-}
-
-// waitsForSurge reports whether a raised partition may wait. The comment of Policy allows that in
-// one case: a broken canary uses all of maxSurge, and an earlier canary still has pods.
-func (h *history) waitsForSurge(count map[string]int, total int) bool {
-	refused := h.countRefusedPods()
-	broken, earlier := refused, 0
-	for image, n := range count {
-		switch {
-		case strings.HasPrefix(image, missingImage):
-			broken += n
-		case image != h.stable && image != h.current:
-			earlier += n
-		}
-	}
-	return h.isRaised && broken > 0 && earlier > 0 && total+refused == h.replicas+h.surge
 }
 
 func (h *history) checkPromises() {
-	count, total := h.count(), 0
-	for _, n := range count {
-		total += n
-	}
+	count := h.count()
+	total := total(count)
 	ready, replacements := h.observe()
 	isAborted, isHeld := h.reason("RolloutAborted") != "", h.reason("RolloutHeld") == "PartitionReached"
-	h.promise("at most replicas + maxSurge pods", total <= h.replicas+h.surge)
-	h.promise("a rollout without progress is aborted, and no other", isAborted == h.isAborted)
+	h.demand("StableRevision", total <= h.replicas+h.surge, "want: at most replicas + maxSurge pods")
+	h.demand("Abort", isAborted == h.isAborted, "want: a rollout without progress is aborted, and no other")
 	h.checkPartitionReached()
 	if h.stable == "" {
 		return
 	}
-	h.promise("minimum availability", ready >= h.replicas-h.unavailable)
-	h.promise("surgeOnDrain adds a pod for each pod that leaves", replacements == 0 || ready >= h.replicas+replacements)
-	h.promise("the partition keeps pods at the stable revision",
-		count[h.stable] >= h.replicas-h.canary() || h.waitsForSurge(count, total))
+	h.demand("StableRevision", ready >= h.replicas-h.unavailable, "want: minimum availability")
+	h.demand("SurgeOnDrain", replacements == 0 || ready >= h.replicas+replacements,
+		"want: surgeOnDrain adds a pod for each pod that leaves")
+	h.demand("StableRevision", count[h.stable] >= h.replicas-h.canary(),
+		"want: the partition keeps pods at the stable revision")
 	switch {
 	case h.current == h.stable, h.isAborted:
-		h.promise("the stable revision has all pods", count[h.stable] == total && total == h.replicas+replacements)
-		h.promise("the condition is removed when the rollout continues", h.reason("RolloutHeld") == "")
+		h.demand("StableRevision", count[h.stable] == total && total == h.replicas+replacements,
+			"want: the stable revision has all pods")
+		h.demand("StableRevision", h.reason("RolloutHeld") == "",
+			"want: the condition is removed when the rollout continues")
 	case h.is(goodImage):
-		h.promise("the other pods are a canary", count[h.current] >= h.canary() && ready == h.replicas+replacements)
-		h.promise("a further change of the template replaces the canary", count[h.stable]+count[h.current] == total)
-		h.promise("a rollout at its partition is held", isHeld && h.reason("Progressing") == "RolloutHeld")
+		h.demand("StableRevision", count[h.current] >= h.canary() && ready == h.replicas+replacements,
+			"want: the other pods are a canary")
+		h.demand("StableRevision", count[h.stable]+count[h.current] == total,
+			"want: a further change of the template replaces the canary")
+		h.demand("StableRevision", isHeld && h.reason("Progressing") == "RolloutHeld",
+			"want: a rollout at its partition is held")
 	case h.is(refusedSet):
-		h.promise("the Deployment is still scaled", total+h.countRefusedPods() >= h.replicas)
+		h.demand("StableRevision", total+h.countRefusedPods() >= h.replicas, "want: the Deployment is still scaled")
 	}
 }
 

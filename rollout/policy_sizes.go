@@ -1,13 +1,13 @@
 package rollout
 
 import (
-	"maps"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -28,6 +28,8 @@ func (goal *target) split(d deployment, sets replicaSets, observed Observed, pol
 	switch {
 	case sets.new == nil:
 		goal.freeze(sets, goal.updated)
+	case goal.record.Undo && d.Spec.Paused && replicas(sets.new) == 0: // the rollback has not begun
+		goal.freeze(sets, d.desired-partition(d.desired, record{}, policy))
 	case kept > 0 && d.Spec.Paused:
 		goal.freeze(sets, goal.updated)
 		goal.updated = goal.final[sets.new]
@@ -49,105 +51,93 @@ func (goal *target) freeze(sets replicaSets, limit int) {
 	}
 }
 
+// revert handles a rollback to the stable revision. That is an ordinary rolling update, but scaling
+// must not give pods to the withdrawn revision, or leave only its pods.
+func (goal *target) revert(d deployment, sets replicaSets, policy Policy) {
+	if d.Spec.Paused || replicasHaveChanged(d, sets) {
+		kept := max(1, partition(d.desired, record{}, policy), replicas(goal.stable))
+		goal.freeze(sets, max(0, d.desired-kept))
+	}
+}
+
+// countUnsteady counts the pods that have just become ready, and are older than a stable pod. Their
+// last failure may have started that stable pod, and they may fail again in a moment.
+func (goal *target) countUnsteady(d deployment, sets replicaSets) {
+	var lastStart time.Time
+	for _, pod := range activePods(goal.stable, sets.pods) {
+		lastStart = pods.Latest(lastStart, pod.CreationTimestamp.Time)
+	}
+	for _, rs := range sets.active() {
+		for _, pod := range activePods(rs, sets.pods) {
+			steadyAt := pods.AvailableAt(pod, steadySeconds)
+			if rs != goal.stable && lastStart.After(pod.CreationTimestamp.Time) && steadyAt.After(d.now) {
+				goal.unsteady++
+				goal.waits.Wake = plan.Earliest(goal.waits.Wake, steadyAt)
+			}
+		}
+	}
+}
+
 // converge returns the next sizes on the way to the final sizes, within the limits of a rolling
 // update. One ReplicaSet grows if there is room. Otherwise the ReplicaSets shrink.
 func converge(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
-	if size, comesFirst := stableGrowsFirst(d, sets, goal); comesFirst {
-		// Scale no other ReplicaSet yet. It would take the room, and its desired-replicas
-		// annotation would no longer show that the Deployment was scaled.
-		return sizes{goal.stable: max(replicas(goal.stable), min(size, room(d, sets, goal.stable)))}
-	}
-	all := plan.RetryLast(sets.all(), undone, plan.Targets)
-	growing, size := firstToGrow(d, sets, goal, all)
-	if growing != nil && !plan.IsRefused(growing, undone) {
-		return sizes{growing: size}
-	}
-	next := shrinkKeepingAvailable(d, sets, goal, all)
-	capNewAtMaxPods(d, sets, next)
-	skipUnchangedWhileBehind(sets, next)
-	if growing != nil {
-		next[growing] = size // scale tries the refused scale-up again only if nothing shrinks
-	}
-	return next
-}
-
-// stableGrowsFirst reports whether a scale-up has to go to the stable ReplicaSet first, and to
-// which size. That is the case if the canary has an unavailable pod, or has no pod yet. Its
-// additional pods may never start, so it gets them step by step, as in any rolling update.
-//
-// For example, the partition is 2, the 2 pods of the canary never start, and D rises from 4 to 20.
-// The final sizes 2 and 18 would leave 2 available pods. Instead, the stable ReplicaSet grows to
-// D - U, which is 15, and the canary gets the remaining room.
-func stableGrowsFirst(d deployment, sets replicaSets, goal target) (size int, comesFirst bool) {
-	isInDoubt := func(rs *appsv1.ReplicaSet) bool {
-		// The annotation alone can miss a scale-up: an empty ReplicaSet keeps an old number.
-		isScaled := goal.final[rs] > replicas(rs) || goal.final[rs] > 0 && recordsOtherReplicas(d, rs)
-		return isScaled && reliablyAvailable(rs) < max(1, replicas(rs))
-	}
-	others := generic.Without(sets.all(), func(rs *appsv1.ReplicaSet) bool { return rs == goal.stable })
-	if goal.stable == nil || goal.final[goal.stable] == 0 || !slices.ContainsFunc(others, isInDoubt) {
-		return 0, false
-	}
-	size = min(neededStablePods(sets, goal), d.maxPods-sum(others, replicas))
-	return max(size, goal.final[goal.stable]), size > replicas(goal.stable)
-}
-
-// stableLacksPods reports whether the stable ReplicaSet has too few pods for minimum availability.
-// That happens if its scale-up was refused, or if it had no pods. A new canary then starts without
-// pods. Otherwise it could start with its final size, and stableGrowsFirst would miss the scale-up.
-func stableLacksPods(d deployment, sets replicaSets, goal target) bool {
-	return goal.stable != nil && goal.updated < d.desired && replicas(goal.stable) < neededStablePods(sets, goal)
-}
-
-// firstToGrow returns the first ReplicaSet that is below its final size and has room to grow, and
-// its next size. The ReplicaSet is nil if there is none.
-func firstToGrow(d deployment, sets replicaSets, goal target, order []*appsv1.ReplicaSet) (*appsv1.ReplicaSet, int) {
-	for _, rs := range order {
-		if size := min(goal.final[rs], room(d, sets, rs)); size > replicas(rs) {
-			return rs, size
-		}
-	}
-	return nil, 0
-}
-
-// shrinkKeepingAvailable shrinks the ReplicaSets toward their final sizes, as long as D - U
-// available pods stay. The first ReplicaSets of the order lose their available pods first.
-func shrinkKeepingAvailable(d deployment, sets replicaSets, goal target, order []*appsv1.ReplicaSet) sizes {
-	next, spare := sizes{}, spareAvailable(sets, goal)
-	for _, rs := range order {
-		size := max(goal.final[rs], smallestSize(rs, spare))
-		if rs == goal.stable {
-			size = max(size, neededStablePods(sets, goal))
-		}
-		next[rs] = min(size, replicas(rs))
-		spare -= keptAvailable(rs, replicas(rs)) - keptAvailable(rs, next[rs])
-	}
-	return next
-}
-
-// neededStablePods returns how many pods the stable ReplicaSet has to keep: D - U, minus the
-// available pods of the other ReplicaSets. As in scaleDownOld, these pods stay even if they are not
-// available. They may recover, and the new pods may never start. For example, D - U is 8, and 3 new
-// pods are available. Then 5 stable pods stay.
-func neededStablePods(sets replicaSets, goal target) int {
-	return goal.keepAvailable - (sum(sets.all(), reliablyAvailable) - reliablyAvailable(goal.stable))
-}
-
-// capNewAtMaxPods takes unavailable pods from the new ReplicaSet while the sizes exceed D + S. After
-// a scale-down of the Deployment, the available old pods that have to stay may leave no room for
-// the whole canary.
-func capNewAtMaxPods(d deployment, sets replicaSets, next sizes) {
-	excess := sum(sets.all(), func(rs *appsv1.ReplicaSet) int { return next[rs] }) - d.maxPods
-	if excess > 0 && sets.new != nil {
-		next[sets.new] = min(next[sets.new], max(next[sets.new]-excess, smallestSize(sets.new, 0)))
-	}
-}
-
-// skipUnchangedWhileBehind leaves out the ReplicaSets that keep their size, while the status of any
-// ReplicaSet is out of date. Scaling would rewrite their desired-replicas annotation before their
-// size is right, and isRolledOut could mistake a canary for a finished rollout.
-func skipUnchangedWhileBehind(sets replicaSets, next sizes) {
 	if slices.ContainsFunc(sets.all(), isBehind) {
-		maps.DeleteFunc(next, func(rs *appsv1.ReplicaSet, size int) bool { return size == replicas(rs) })
+		return nil // It is not known which pods exist and are available.
 	}
+	order := plan.RetryLast(sets.all(), undone, plan.Targets)
+	next := divideMaxPods(d, sets, goal, order)
+	for _, rs := range order {
+		if size := min(next[rs], room(d, sets, rs)); size > replicas(rs) {
+			return sizes{rs: size}
+		}
+		next[rs] = min(next[rs], replicas(rs))
+	}
+	return next
+}
+
+// divideMaxPods divides D + S, from the pods that are available now. The first ReplicaSets of the
+// order lose their available pods first.
+//
+//  1. Each ReplicaSet gets its final size, or more while D - U needs its available pods.
+//  2. The stable ReplicaSet gets at least its claim.
+//  3. If that exceeds D + S, the others give up pods that are not available.
+//
+// For example, D is 20, S and U are 5, the partition is 2, and the canary never starts. The stable
+// ReplicaSet gets 15 pods, and the canary gets 10.
+func divideMaxPods(d deployment, sets replicaSets, goal target, order []*appsv1.ReplicaSet) sizes {
+	next, spare, excess := sizes{}, spareAvailable(sets, goal), -d.maxPods
+	for _, rs := range order {
+		next[rs] = max(goal.final[rs], smallestSize(rs, spare))
+		if rs == goal.stable {
+			next[rs] = max(next[rs], stableClaim(d, sets, goal))
+		}
+		spare -= keptAvailable(rs, replicas(rs)) - keptAvailable(rs, next[rs])
+		excess += next[rs]
+	}
+	for _, rs := range slices.Backward(sets.all()) {
+		if rs != goal.stable {
+			cut := max(0, min(excess, next[rs]-smallestSize(rs, 0)))
+			next[rs], excess = next[rs]-cut, excess-cut
+		}
+	}
+	return next
+}
+
+// stableClaim returns how many stable pods are needed for D - U, beside the available pods of the
+// other ReplicaSets. Two limits keep a crashing canary from causing new pods without end:
+//
+//   - Another ReplicaSet has to give room back only once after each change of D.
+//   - No stable pod is deleted for an unsteady pod.
+func stableClaim(d deployment, sets replicaSets, goal target) int {
+	needed, free := goal.keepAvailable, d.maxPods
+	for _, rs := range sets.all() {
+		if rs == goal.stable {
+			continue
+		}
+		needed -= reliablyAvailable(rs)
+		if !d.wasScaledSince(rs) {
+			free -= replicas(rs)
+		}
+	}
+	return max(min(needed, free), min(needed+goal.unsteady, replicas(goal.stable)))
 }

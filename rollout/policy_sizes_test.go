@@ -60,8 +60,9 @@ func TestScaleUpOfACanary(t *testing.T) {
 	s.image("v2", 5*minute)
 	s.has("v1:2 v2:18")
 	clear(s.created)
-	s.scale(30, 5*minute) // a canary that works gets its share at once
-	s.expect("created", tell(s.created), "v2:10")
+	s.scale(30, 5*minute) // the 18 pods of the canary are 5 too few for minimum availability
+	s.expect("created", tell(s.created), "v1:3 v2:10")
+	s.has("v1:2 v2:28")
 }
 
 // The new pods are fine, so why has to look at the old ones.
@@ -116,13 +117,13 @@ func TestPartition(t *testing.T) {
 	})
 }
 
-// A policy lets other ReplicaSets go first after a refused scale-up, and then tries it again.
+// A policy lets other ReplicaSets grow first after a refused scale-up, and then tries it again.
 func TestRefusedScaleUp(t *testing.T) {
 	canary := set("v2 1/1/1", func(rs *appsv1.ReplicaSet) {
 		rs.Annotations["kubeplan.io/rollout"] = `{"revision":2,"stable":"web-v1"}`
 	})
 	refused := plan.Undone{Action: plan.Update{Before: canary, After: canary}, Refusal: &metav1.Status{Code: 403}}
-	for stable, want := range map[string]string{"v1 7/7/7": "v1 7->8", "v1 9/9/9": "v1 9->8", "v1 8/8/8": "v2 1->2"} {
+	for stable, want := range map[string]string{"v1 7/7/7": "v1 7->8", "v1 9/9/9": "v2 1->2", "v1 8/8/8": "v2 1->2"} {
 		observed := rollout.Observed{Now: now, ReplicaSets: sets(set(stable), canary), Undone: []plan.Undone{refused}}
 		result, err := rollout.Plan(web(10), observed, rollout.Policy{Partition: intstr.FromInt32(8)})
 		if got := summary(result.Actions); err != nil || got != want {
@@ -287,4 +288,73 @@ func (u scaleUps) check(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestLostPodsOfAnEarlierCanary(t *testing.T) {
+	for surge, policy := range map[string]string{"25%": "partition: 50%", "100%": "partition: 2"} {
+		s := begin(t, 3, 20, policy, limits(surge, "25%"))
+		s.image("v2", 5*minute)
+		s.image("bad", 5*minute)
+		s.evict("v2")
+		s.expect("ready pods", fmt.Sprint(len(s.readyPods(""))), "15")
+	}
+}
+
+func TestRaisedPartitionBesideABrokenCanary(t *testing.T) {
+	s := begin(t, 3, 8, "partition: 2", limits(1, 0))
+	s.image("v2", 5*minute)
+	s.image("bad", 5*minute)
+	s.policy("partition: 7", 10*minute)
+	s.has("bad:1 v1:7 v2:1")
+}
+
+// The template changes during the pause, so the canary is no longer the new ReplicaSet.
+func TestPausedScaleDownOfABrokenCanary(t *testing.T) {
+	s := begin(t, 3, 20, "partition: 1", limits("25%", 0))
+	s.image("bad", 2*minute)
+	s.pause(true, minute)
+	s.image("v2", 0)
+	s.scale(8, 5*minute)
+	s.has("bad:2 v1:8")
+}
+
+func TestScalingOfAWithdrawnCanary(t *testing.T) {
+	for _, rollback := range []string{"v1", "v2"} {
+		s := begin(t, 3, 4, "", limits(0, 1))
+		s.image("v2", 5*minute)
+		s.policy("partition: 50%", 0)
+		s.image("v3", 5*minute)
+		s.pause(true, minute)
+		s.image(rollback, minute)
+		s.has("v2:2 v3:2")
+		s.scale(1, minute)
+		s.scale(12, minute)
+		s.has("v2:12")
+		s.pause(false, 5*minute)
+		s.has(rollback + ":12")
+	}
+}
+
+// Only the stable ReplicaSet is scaled to 0, so the broken canary has all room afterward.
+func TestInterruptedScaleDownOfABrokenCanary(t *testing.T) {
+	s := begin(t, 3, 20, "partition: 2")
+	s.image("bad", 5*minute)
+	s.Crash(sim.Crash{Host: "deployment", After: 1, Down: 5 * minute})
+	s.scale(0, minute)
+	s.has("bad:10")
+	s.scale(8, 10*minute)
+	s.has("bad:4 v1:6")
+}
+
+func TestCanaryThatFailsAndRecovers(t *testing.T) {
+	s := begin(t, 3, 8, "partition: 50%")
+	s.image("v2", 5*minute)
+	clear(s.created)
+	for range 10 {
+		s.failProbes(s.readyPods("v2"), 30*time.Second)
+		s.Advance(30 * time.Second)
+	}
+	s.expect("created", tell(s.created), "v1:2")
+	s.Advance(minute)
+	s.has("v1:4 v2:4")
 }

@@ -101,7 +101,7 @@ func findStable(d deployment, sets replicaSets, policy Policy) (record, *appsv1.
 	case stable == nil:
 		return abort, nil
 	case stable == sets.new: // a rollback to the stable revision is neither held nor aborted
-		return record{}, nil
+		return record{}, stable
 	default:
 		return newRecord(d, sets, stable, abort), stable
 	}

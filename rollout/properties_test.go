@@ -1,15 +1,9 @@
 package rollout_test
 
 import (
-	"cmp"
-	"fmt"
-	"slices"
+	"math"
 	"testing"
 
-	appsv1 "k8s.io/api/apps/v1"
-	"pgregory.net/rapid"
-
-	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 )
@@ -20,34 +14,46 @@ func TestRules(t *testing.T) {
 	plannertest.Run(t, plantest.CheckRules, "Deployment")
 }
 
-func TestHistories(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckHistories, "Deployment")
-}
-
 func TestRulesWithinHistories(t *testing.T) {
 	plannertest.Run(t, plannertest.CheckRulesWithinHistories, "Deployment")
 }
 
-func TestManyPlans(t *testing.T) {
-	plannertest.Run(t, plannertest.CheckManyPlans, "Deployment")
+func TestAllProperties(t *testing.T) { world.CheckAll(t) }
+
+func TestEdgeValuesAreDrawn(t *testing.T) {
+	const unset, set = plannertest.Unset, plannertest.Set
+	plannertest.CheckEdges(t, plannertest.Subjects["Deployment"], plannertest.Edges{
+		"metadata.deletionTimestamp":   {unset, set},
+		"spec.replicas":                {unset, 0, 1},
+		"spec.paused":                  {unset, true},
+		"spec.minReadySeconds":         {unset, set},
+		"spec.revisionHistoryLimit":    {unset, 0, 1},
+		"spec.progressDeadlineSeconds": {unset, 60, math.MaxInt32},
+		"spec.strategy.type":           {unset, "RollingUpdate", "Recreate"},
+		"status.collisionCount":        {unset, 1},
+
+		"spec.strategy.rollingUpdate.maxSurge":       {unset, 0, 1, "0%", "100%"},
+		"spec.strategy.rollingUpdate.maxUnavailable": {unset, 0, 1, 9, "0%", "1%", "100%"},
+
+		"policy.partition":            {unset, 1, "0%", "100%"},
+		"policy.abortOnDeadline":      {unset, true},
+		"policy.surgeOnDrain":         {unset, true},
+		"policy.makeRoomAfter":        {unset, set},
+		"policy.podReplacementPolicy": {unset, "TerminationStarted", "TerminationComplete"},
+
+		"ReplicaSet.metadata.deletionTimestamp": {set},
+		"ReplicaSet.spec.replicas":              {0, 1},
+		"ReplicaSet.status.terminatingReplicas": {0, 1},
+		"Node.spec.unschedulable":               {true},
+
+		"ReplicaSet.metadata.annotations." + prefix + "revision":         {1, "x"},
+		"ReplicaSet.metadata.annotations." + prefix + "desired-replicas": {0, "x"},
+		"ReplicaSet.metadata.annotations." + prefix + "max-replicas":     {0, ""},
+	})
 }
 
-// Scaling in proportion is left out. It is one plan for several ReplicaSets, and the planner gives
-// it up while one of them is refused: the others continue the rollout from the sizes that they
-// have.
 func TestRefusalsExpire(t *testing.T) {
-	subject := plannertest.Subjects["Deployment"]
-	snapshots := rapid.Custom(subject.Draw).Filter(func(at plantest.Snapshot) bool {
-		desired := fmt.Sprint(generic.Deref(at.Workload.(*appsv1.Deployment).Spec.Replicas, 1))
-		active := generic.Filter(plantest.All[*appsv1.ReplicaSet](at), func(rs *appsv1.ReplicaSet) bool {
-			return *rs.Spec.Replicas > 0
-		})
-		return len(active) < 2 || !slices.ContainsFunc(active, func(rs *appsv1.ReplicaSet) bool {
-			return cmp.Or(rs.Annotations[prefix+"desired-replicas"], desired) != desired
-		})
-	})
-	subject.Draw = func(t *rapid.T) plantest.Snapshot { return snapshots.Draw(t, "snapshot") }
-	plannertest.CheckRefusalsExpire(t, subject)
+	plannertest.Run(t, plannertest.CheckRefusalsExpire, "Deployment")
 }
 
 func TestTerminatingNamespace(t *testing.T) {

@@ -28,10 +28,9 @@ func replaceAll(d deployment, sets replicaSets, goal target) sizes {
 
 // rollingUpdate returns the next sizes of a rolling update: the new ReplicaSet grows if there is
 // room for it, otherwise the old ReplicaSets shrink. If the new ReplicaSet has more than D pods, it
-// shrinks first, unless the API server refuses that.
+// shrinks first.
 func rollingUpdate(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
-	size, current := fullSize(d, sets, goal, sets.new), replicas(sets.new)
-	if size > current || size < current && !plan.IsRefused(sets.new, undone) {
+	if size := fullSize(d, sets, goal, sets.new); size != replicas(sets.new) {
 		return sizes{sets.new: size}
 	}
 	return scaleDownOld(sets, goal, undone)

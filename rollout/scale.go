@@ -28,7 +28,7 @@ func scale(d deployment, sets replicaSets, goal target, desired sizes) plan.Resu
 	var updates []plan.Action
 	for _, rs := range sets.all() {
 		size, listed := desired[rs]
-		isScaled := listed && (size != replicas(rs) || size > 0 && recordsOtherReplicas(d, rs))
+		isScaled := listed && (size != replicas(rs) || size > 0 && d.wasScaledSince(rs))
 		if !isScaled && rs != sets.new {
 			continue
 		}

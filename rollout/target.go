@@ -18,6 +18,8 @@ type target struct {
 	final sizes
 	// stable is the ReplicaSet to which a policy may return pods, so it is never deleted.
 	stable *appsv1.ReplicaSet
+	// unsteady is how many ready pods do not replace stable pods yet.
+	unsteady int
 	// record becomes the annotation kubeplan.io/rollout of the new ReplicaSet.
 	record record
 	// condition says why a policy stops the rollout.
@@ -37,13 +39,20 @@ func applyPolicy(d deployment, sets replicaSets, observed Observed, policy Polic
 	}
 	goal.finished = finishedWithRecord(d, sets, policy) // an earlier policy may have left a record
 	goal.record, goal.stable = findStable(d, sets, policy)
-	if goal.stable != nil {
+	isRollingOut := goal.stable != nil && goal.stable != sets.new
+	if isRollingOut {
 		goal.watchDeadline(d, sets, policy)
 	}
-	if goal.record.Aborted && !goal.record.isFirst() {
+	switch {
+	case goal.record.Aborted && !goal.record.isFirst():
 		goal.abort(sets)
-	} else if goal.stable != nil {
+	case isRollingOut:
 		goal.split(d, sets, observed, policy)
+	case goal.stable != nil:
+		goal.revert(d, sets, policy)
+	}
+	if size, isListed := goal.final[goal.stable]; isListed && replicas(goal.stable) > size {
+		goal.countUnsteady(d, sets)
 	}
 	if policy.SurgeOnDrain {
 		goal.surgeOnDrain(d, sets, observed)

@@ -58,7 +58,7 @@ func Deployments() Subject {
 		Goal:     deploymentGoal,
 		Rounds:   12, // adopt, scale in proportion, create, grow, shrink and clean up, with the status in between
 		Follows:  deploymentFollows,
-		MayIdle:  isScaling,
+		MayIdle:  deploymentMayIdle,
 
 		Start: []plan.Object{&appsv1.Deployment{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "web"},
@@ -255,20 +255,21 @@ func scaledBy(a plan.Action) int {
 	return 0
 }
 
-// deploymentFollows: the sizes of all ReplicaSets depend on each other. The tests of package
-// rollout show that a ReplicaSet that cannot be scaled does not stop the others.
+// deploymentFollows: the sizes of all ReplicaSets depend on each other.
 func deploymentFollows(_ Snapshot, waiting, refused plan.Action) bool {
 	_, deletes := waiting.(plan.Delete)
 	return !deletes && waiting.Target().Kind == "ReplicaSet" && refused.Target().Kind == "ReplicaSet"
 }
 
-// isScaling reports whether a change of spec.replicas waits for the ReplicaSet controller. The
-// planner wakes at the deadline of the rollout, but the deadline does not count then. It also wakes
-// to make room for a new pod, and perhaps no old pod is left that could go. And it wakes when a new
-// pod becomes available, which matters for an abort only if that is progress.
-func isScaling(s Snapshot) bool {
+// deploymentMayIdle reports whether a wake-up may find nothing to do:
+//
+//   - The deadline does not count while a change of spec.replicas waits for a ReplicaSet.
+//   - When it is time to make room, no old pod may be left.
+//   - A new pod that becomes steady may change nothing for an abort or a partition.
+func deploymentMayIdle(s Snapshot) bool {
 	policy, _ := s.Policy.(rollout.Policy)
-	return policy.MakeRoomAfter.Duration > 0 || policy.AbortOnDeadline || slices.ContainsFunc(All[*appsv1.ReplicaSet](s), func(rs *appsv1.ReplicaSet) bool {
+	watchesPods := policy.MakeRoomAfter.Duration > 0 || policy.AbortOnDeadline || policy.Partition != intstr.IntOrString{}
+	return watchesPods || slices.ContainsFunc(All[*appsv1.ReplicaSet](s), func(rs *appsv1.ReplicaSet) bool {
 		return rs.Status.ObservedGeneration < rs.Generation
 	})
 }

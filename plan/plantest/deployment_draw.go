@@ -3,6 +3,7 @@ package plantest
 import (
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -72,7 +73,7 @@ func drawDeploymentPolicy(t *rapid.T) (policy rollout.Policy) {
 	policy.MakeRoomAfter.Duration = Pick(t, "makeRoomAfter", 0, 5*time.Second, time.Minute)
 	policy.AbortOnDeadline = rapid.Bool().Draw(t, "abortOnDeadline")
 	policy.SurgeOnDrain = rapid.Bool().Draw(t, "surgeOnDrain")
-	policy.Partition = Pick(t, "partition", intstr.FromInt32(0), intstr.FromInt32(1), intstr.FromInt32(3), intstr.FromString("50%"))
+	policy.Partition = intstr.Parse(Pick(t, "partition", "0", "1", "3", "50%", "0%", "100%"))
 	policy.PodReplacementPolicy = Pick(t, "podReplacementPolicy", "", rollout.TerminationStarted, rollout.TerminationComplete)
 	return policy
 }
@@ -87,9 +88,17 @@ func drawStrategy(t *rapid.T) (strategy appsv1.DeploymentStrategy) {
 	switch Pick(t, "strategy", "default", "rolling", "rolling", "rolling", "recreate") {
 	case "rolling":
 		strategy.Type = appsv1.RollingUpdateDeploymentStrategyType
-		strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
-			MaxSurge:       Pick(t, "maxSurge", nil, new(intstr.FromInt32(1)), new(intstr.FromInt32(3)), new(intstr.FromString("50%"))),
-			MaxUnavailable: Pick(t, "maxUnavailable", nil, new(intstr.FromInt32(0)), new(intstr.FromInt32(1)), new(intstr.FromString("50%"))),
+		surge := Pick(t, "maxSurge", "", "1", "0", "3", "50%", "0%", "100%")
+		unavailable := Pick(t, "maxUnavailable", "", "0", "1", "0%", "50%", "100%", "9")
+		if strings.HasPrefix(surge, "0") && strings.HasPrefix(unavailable, "0") {
+			unavailable = "1%" // the API server refuses two zeros, but not a value that rounds to 0
+		}
+		strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{}
+		if surge != "" {
+			strategy.RollingUpdate.MaxSurge = new(intstr.Parse(surge))
+		}
+		if unavailable != "" {
+			strategy.RollingUpdate.MaxUnavailable = new(intstr.Parse(unavailable))
 		}
 	case "recreate":
 		strategy.Type = appsv1.RecreateDeploymentStrategyType

@@ -1,83 +1,119 @@
 package plantest
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/rollout"
 )
 
-// deploymentStep: no more than D + S pods may exist, and at least D - U available pods stay. With
-// the strategy Recreate no new pod is asked for while an old one runs.
+// deploymentStep checks the bounds after a part of a plan. D is spec.replicas, S is maxSurge, and U
+// is maxUnavailable.
 func deploymentStep(before, after Snapshot) error {
-	d := before.Workload.(*appsv1.Deployment)
-	policy, _ := before.Policy.(rollout.Policy)
-	desired, most, least := deploymentLimits(d)
-	if policy.MakeRoomAfter.Duration > 0 && findsNoNode(before, policy.MakeRoomAfter.Duration) {
+	step := scalingStep{at: before, before: deploymentMembers(before), after: deploymentMembers(after)}
+	step.deployment = before.Workload.(*appsv1.Deployment)
+	step.policy, _ = before.Policy.(rollout.Policy)
+	return errors.Join(
+		guarantee("MaxSurge", deploymentMaxSurge(step)),
+		guarantee("MaxUnavailable", deploymentMaxUnavailable(step)),
+		guarantee("Recreate", deploymentRecreate(step)),
+		guarantee("TerminationComplete", deploymentTerminationComplete(step)),
+		guarantee("Partition", deploymentPartition(step)),
+	)
+}
+
+// scalingStep has the ReplicaSets of a Deployment before and after a part of a plan.
+type scalingStep struct {
+	at            Snapshot // from which the plan was made
+	deployment    *appsv1.Deployment
+	policy        rollout.Policy
+	before, after []member
+}
+
+// sizeIn returns spec.replicas of the same ReplicaSet in another list, or 0.
+func (m member) sizeIn(list []member) int {
+	for _, other := range list {
+		if other.UID == m.UID {
+			return other.replicas
+		}
+	}
+	return 0
+}
+
+// deploymentMaxSurge: pods that may exist <= max(as many as before, D + S).
+func deploymentMaxSurge(s scalingStep) error {
+	_, most, _ := deploymentLimits(s.deployment)
+	had, has := 0, 0
+	for _, m := range s.before {
+		had += max(m.replicas, m.active)
+		if m.isOrphan && wasRefused(s.at.Undone, m) {
+			most += max(m.replicas, m.active) // the exception for a refused adoption
+		}
+	}
+	for _, m := range s.after {
+		has += max(m.replicas, m.active)
+	}
+	if has > max(had, most) {
+		return fmt.Errorf("%d pods may exist, %d before, and D + S is %d", has, had, most)
+	}
+	return nil
+}
+
+// deploymentMaxUnavailable: available pods that stay >= min(as many as before, D - U).
+func deploymentMaxUnavailable(s scalingStep) error {
+	desired, _, least := deploymentLimits(s.deployment)
+	if after := s.policy.MakeRoomAfter.Duration; after > 0 && findsNoNode(s.at, after) {
 		least = min(least, max(0, desired-1))
 	}
-	sizes, mayExist, running := map[types.UID]int{}, 0, 0
-	for _, m := range deploymentMembers(after) {
-		sizes[m.UID] = m.replicas
-		mayExist += max(m.replicas, m.active)
-		running += m.running
-	}
-	// Of the pods that the statuses tell of, those of a ReplicaSet that is being deleted, or has
-	// not observed its size, are not sure.
-	var had, stayed, staying, sure, stillSure int
-	sizesBefore := map[types.UID]int{}
-	for _, m := range deploymentMembers(before) {
-		sizesBefore[m.UID] = m.replicas
-		had += max(m.replicas, m.active)
-		if m.isOrphan && wasRefused(before.Undone, m) {
-			most += max(m.replicas, m.active) // others have taken their places
+	// The bound must also hold without the ReplicaSets whose pods may be gone already.
+	reliable := generic.Filter(s.before, func(m member) bool {
+		return m.DeletionTimestamp == nil && m.Status.ObservedGeneration == m.Generation
+	})
+	for _, members := range [][]member{s.before, reliable} {
+		had, has := 0, 0
+		for _, m := range members {
+			had += keptAvailable(m.Status, m.replicas, m.replicas)
+			has += keptAvailable(m.Status, m.replicas, m.sizeIn(s.after))
 		}
-		stayed += keptAvailable(m.Status, m.replicas, m.replicas)
-		staying += keptAvailable(m.Status, m.replicas, sizes[m.UID])
-		if m.DeletionTimestamp == nil && m.Status.ObservedGeneration == m.Generation {
-			sure += keptAvailable(m.Status, m.replicas, m.replicas)
-			stillSure += keptAvailable(m.Status, m.replicas, sizes[m.UID])
-		}
-	}
-	switch {
-	case mayExist > max(had, most):
-		return fmt.Errorf("%d pods may exist, %d before, and D + S is %d", mayExist, had, most)
-	case staying < min(stayed, least):
-		return fmt.Errorf("%d available pods stay, %d before, and D - U is %d", staying, stayed, least)
-	case stillSure < min(sure, least):
-		return fmt.Errorf("%d available pods surely stay, %d before, and D - U is %d", stillSure, sure, least)
-	}
-	if err := cmp.Or(partitionStep(before, after), replacementStep(before, after)); err != nil || d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
-		return err
-	}
-	for _, m := range deploymentMembers(after) {
-		if sameImage(m, d) {
-			if m.replicas > sizesBefore[m.UID] && running > m.running {
-				return fmt.Errorf("%s gets pods while %d others run", m.Name, running-m.running)
-			}
-			break // only the oldest one is the new ReplicaSet
+		if has < min(had, least) {
+			return fmt.Errorf("%d available pods stay, %d before, and D - U is %d", has, had, least)
 		}
 	}
 	return nil
 }
 
-// replacementStep: if terminating pods count, they and all others are no more than D + S. The pods
-// that a ReplicaSet still has to delete will terminate.
-func replacementStep(before, after Snapshot) error {
-	if policy, _ := before.Policy.(rollout.Policy); policy.PodReplacementPolicy != rollout.TerminationComplete {
+// deploymentRecreate: with the strategy Recreate, the new ReplicaSet does not grow while an old pod
+// runs.
+func deploymentRecreate(s scalingStep) error {
+	i := slices.IndexFunc(s.after, func(m member) bool { return sameImage(m, s.deployment) })
+	if i < 0 || s.deployment.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
 		return nil
 	}
-	_, most, _ := deploymentLimits(before.Workload.(*appsv1.Deployment))
+	current := s.after[i]
+	for _, old := range s.after {
+		if old.UID != current.UID && old.running > 0 && current.replicas > current.sizeIn(s.before) {
+			return fmt.Errorf("%s gets pods while %d pods of %s run", current.Name, old.running, old.Name)
+		}
+	}
+	return nil
+}
+
+// deploymentTerminationComplete: desired pods <= max(as many as before, D + S - terminating pods).
+// The pods that a ReplicaSet still has to delete will terminate.
+func deploymentTerminationComplete(s scalingStep) error {
+	if s.policy.PodReplacementPolicy != rollout.TerminationComplete {
+		return nil
+	}
+	_, most, _ := deploymentLimits(s.deployment)
 	had, has, terminating := 0, 0, 0
-	for _, m := range deploymentMembers(before) {
+	for _, m := range s.before {
 		had += m.replicas
-		if m.isOrphan && wasRefused(before.Undone, m) {
+		if m.isOrphan && wasRefused(s.at.Undone, m) {
 			most += m.replicas + int(m.Status.Replicas)
 			continue // its terminating pods do not count either
 		}
@@ -89,7 +125,7 @@ func replacementStep(before, after Snapshot) error {
 			terminating += int(*m.Status.TerminatingReplicas)
 		}
 	}
-	for _, m := range deploymentMembers(after) {
+	for _, m := range s.after {
 		has += m.replicas
 	}
 	if has > max(had, most-terminating) {
@@ -98,24 +134,20 @@ func replacementStep(before, after Snapshot) error {
 	return nil
 }
 
-// partitionStep: the stable ReplicaSet keeps the pods of the partition, and the new ReplicaSet
+// deploymentPartition: the stable ReplicaSet keeps the pods of the partition, and the new ReplicaSet
 // grows only into what is left. A replacement for a drain comes on top.
-func partitionStep(before, after Snapshot) error {
-	stable, kept := countPartition(before)
+func deploymentPartition(s scalingStep) error {
+	stable, kept := countPartition(s.at)
 	if kept == 0 {
 		return nil
 	}
-	d := before.Workload.(*appsv1.Deployment)
-	desired, _, _ := deploymentLimits(d)
-	had := map[types.UID]int{}
-	for _, m := range deploymentMembers(before) {
-		had[m.UID] = m.replicas
-	}
-	for _, m := range deploymentMembers(after) {
-		switch most := desired - kept + countReplacements(before); {
-		case m.Name == stable && m.replicas < min(had[m.UID], kept):
+	desired, _, _ := deploymentLimits(s.deployment)
+	most := desired - kept + countReplacements(s.at)
+	for _, m := range s.after {
+		switch had := m.sizeIn(s.before); {
+		case m.Name == stable && m.replicas < min(had, kept):
 			return fmt.Errorf("%s has %d pods, and the partition keeps %d", m.Name, m.replicas, kept)
-		case m.Name != stable && m.replicas > had[m.UID] && (m.replicas > most || kept == desired):
+		case m.Name != stable && m.replicas > had && (m.replicas > most || kept == desired):
 			return fmt.Errorf("%s grows to %d pods, and the partition keeps %d of %d", m.Name, m.replicas, kept, desired)
 		}
 	}

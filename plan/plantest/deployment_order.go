@@ -41,6 +41,10 @@ type resized struct {
 // the statuses tell exactly which pods exist and are available, and no policy sets the sizes.
 // Elsewhere the planner has to be careful, and only the bounds hold.
 func deploymentOrder(s Snapshot, result workloads.Result) error {
+	return guarantee("Order", checkResizing(s, result))
+}
+
+func checkResizing(s Snapshot, result workloads.Result) error {
 	r, isExact := observeResizing(s, result)
 	if !isExact {
 		return nil

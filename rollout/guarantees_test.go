@@ -1,0 +1,265 @@
+package rollout_test
+
+import (
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+var (
+	world           = plannertest.NewWorld(plannertest.Troubled(withCanaries(plannertest.Subjects["Deployment"])))
+	editsAndFaults  = &randomStories{play: playEdits, count: 100}
+	refusedScaleUps = &randomStories{play: playRefusedScaleUp, count: 30}
+	steadyFaults    = &randomStories{play: playSteadyFault, count: 20}
+	policies        = &randomStories{play: playPolicies, count: 25}
+)
+
+// A Deployment never has more than replicas + maxSurge pods, not counting terminating pods.
+//
+// Exception: If there were more pods before, their number does not grow.
+//
+// Exception: If the API server refuses the adoption of a ReplicaSet, the pods of that ReplicaSet do
+// not count.
+//
+// See deploymentMaxSurge in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteeMaxSurge(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "does not wait until old pods are deleted",
+		Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) { rs.Status.Replicas = 0 }),
+	})
+}
+
+// A rolling update leaves at least replicas - maxUnavailable pods available.
+//
+// Exception: If fewer pods are available, no available pod is deleted.
+//
+// Exception: If maxSurge and maxUnavailable both round to 0, one pod may be unavailable, as in
+// Kubernetes.
+//
+// Exception: With the policy makeRoomAfter, one pod may be unavailable if a pod cannot be
+// scheduled.
+//
+// See deploymentMaxUnavailable in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteeMaxUnavailable(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "takes ready pods for broken ones before they are available",
+		Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
+			rs.Status.ReadyReplicas = rs.Status.AvailableReplicas
+		}),
+	})
+}
+
+// With the strategy Recreate, the new ReplicaSet is not scaled up while an old pod runs or
+// terminates.
+//
+// Exception: With the podReplacementPolicy TerminationStarted, terminating pods do not count.
+//
+// Exception: The pods of a ReplicaSet that a user has deleted do not count.
+//
+// See deploymentRecreate in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteeRecreate(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "starts new pods beside an old orphan",
+		Mistake: ignoresRefusedOrphans,
+	})
+}
+
+// A rollout first scales the new ReplicaSet up and then the oldest down, each as far as the bounds
+// allow, and a change of replicas is divided in proportion.
+//
+// Exception: Only the bounds hold while a ReplicaSet is an orphan, is being deleted, has an
+// outdated status, or has pods that wait for minReadySeconds.
+//
+// Exception: Each policy except podReplacementPolicy may choose other sizes.
+//
+// Exception: Minimum availability comes before the proportions. The proportions are exact only if
+// the ReplicaSets filled replicas + maxSurge before.
+//
+// See deploymentOrder in ../plan/plantest/deployment_order.go.
+func TestGuaranteeOrder(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name: "shrinks the newest old ReplicaSet first",
+		Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
+			rs.CreationTimestamp = metav1.Unix(4e9-rs.CreationTimestamp.Unix(), 0)
+		}),
+	}, plannertest.Mutant{
+		Name:    "forgets the shares",
+		Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) { delete(rs.Annotations, prefix+"desired-replicas") }),
+	})
+}
+
+// After the last fault or edit, a Deployment comes to rest with all replicas updated and available,
+// or its plan says what it waits for.
+//
+// Exception: A pause, a partition or an abort keeps old pods.
+//
+// Exception: While the API server refuses to update one ReplicaSet, the other ReplicaSets may wait,
+// as in Kubernetes.
+//
+// See deploymentGoal in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteeConverges(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "never scales down",
+		Mistake: neverScaling(func(_ string, by int32) bool { return by < 0 }),
+	})
+}
+
+// After a scale-down, at most replicas + maxSurge pods remain, even if the rollout is stuck or
+// paused.
+//
+// See checkAtRest in scenarios_test.go.
+func TestGuaranteeScaleDown(t *testing.T) {
+	editsAndFaults.Check(t, plannertest.Mutant{
+		Name:    "keeps pods that do not start",
+		Mistake: neverScaling(func(image string, by int32) bool { return image == "bad" && by < 0 }),
+	})
+}
+
+// A scale-up that the API server refuses for a while ends with no fewer available pods than without
+// the refusal, even if the template is broken.
+//
+// See playRefusedScaleUp in scenarios_test.go.
+func TestGuaranteeRefusedScaleUp(t *testing.T) {
+	refusedScaleUps.Check(t, plannertest.Mutant{
+		Name:    "skips a refused ReplicaSet",
+		Mistake: skipsRefusedScaling,
+	})
+}
+
+// A steady fault, such as a crash loop, a flapping probe or a refused ReplicaSet, causes only a
+// bounded number of new pods.
+//
+// Exception: If a pod of a canary is ready for more than a minute between its failures, each
+// failure can start one pod of the stable revision.
+//
+// See playSteadyFault in scenarios_test.go.
+func TestGuaranteeNoChurn(t *testing.T) {
+	steadyFaults.Check(t, plannertest.Mutant{
+		Name:    "relies on a canary between two crashes",
+		Mistake: plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.OwnerReferences = nil }),
+	})
+}
+
+// With the podReplacementPolicy TerminationComplete, terminating pods count toward replicas +
+// maxSurge.
+//
+// Exception: A ReplicaSet replaces a deleted or evicted pod at once.
+//
+// Exception: If the API server refuses the adoption of a ReplicaSet, the pods of that ReplicaSet do
+// not count.
+//
+// See deploymentTerminationComplete in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteeTerminationComplete(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "ignores the policy",
+		Mistake: ignoresThePolicy,
+	})
+}
+
+// The stable revision is never scaled below the partition, and a canary never grows beyond the
+// remaining replicas.
+//
+// Exception: The partition does not apply to the first revision, to a rollback to a revision that
+// was rolled out, to the strategy Recreate, or if the stable ReplicaSet is deleted.
+//
+// Exception: The policy surgeOnDrain adds a pod for each pod that will be evicted.
+//
+// See deploymentPartition in ../plan/plantest/deployment_guarantees.go.
+func TestGuaranteePartition(t *testing.T) {
+	world.Check(t, plannertest.Mutant{
+		Name:    "ignores the partition",
+		Mistake: ignoresThePolicy,
+	})
+}
+
+// After any edits, a healthy stable revision gets the pods of the partition, and a healthy canary
+// gets the other pods.
+//
+// Exception: A paused canary does not grow.
+//
+// See checkAtRest and checkFinalSizes in scenarios_test.go.
+func TestGuaranteePartitionIsReached(t *testing.T) {
+	editsAndFaults.Check(t, plannertest.Mutant{
+		Name:    "never returns pods to the stable revision",
+		Mistake: neverScaling(func(image string, by int32) bool { return image == "v1" && by > 0 }),
+	})
+}
+
+// With a partition and a healthy stable revision, replicas - maxUnavailable pods become available
+// after scaling and evictions, even if the canary never starts.
+//
+// Exception: A canary that has worked and fails later keeps its pods. The stable revision then gets
+// only the room that is left within replicas + maxSurge.
+//
+// See checkAtRest in scenarios_test.go.
+func TestGuaranteeCanaryAvailability(t *testing.T) {
+	editsAndFaults.Check(t, plannertest.Mutant{
+		Name: "counts the pods of a broken canary as available",
+		Mistake: seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
+			rs.Status.ReadyReplicas, rs.Status.AvailableReplicas = rs.Status.Replicas, rs.Status.Replicas
+		}),
+	})
+}
+
+// While a Deployment with a partition is paused, only the stable revision is scaled up.
+//
+// Exception: A rollback to an older revision that has already started pods is scaled in proportion.
+//
+// See watchPausedCanary in scenarios_test.go.
+func TestGuaranteePausedCanary(t *testing.T) {
+	editsAndFaults.Check(t, plannertest.Mutant{
+		Name:    "ignores the pause",
+		Mistake: plannertest.Misreading(func(d *appsv1.Deployment) { d.Spec.Paused = false }),
+	})
+}
+
+// A partition and an abort keep pods at the last revision that was rolled out, even after scaling
+// to 0 or a restart of the controller.
+//
+// Exception: Until the first revision is rolled out, each new revision gets all pods.
+//
+// See checkPromises in policy_model_test.go.
+func TestGuaranteeStableRevision(t *testing.T) {
+	policies.Check(t, plannertest.Mutant{
+		Name:    "forgets the rollout at 0 replicas",
+		Mistake: forgetsAtZero,
+	})
+}
+
+// The policy abortOnDeadline aborts exactly those rollouts whose pods make no progress, and never
+// scales the aborted revision up again.
+//
+// Exception: The first revision, a rollback to the stable revision, and a revision whose ReplicaSet
+// the API server refuses are not aborted.
+//
+// Exception: The abort waits while the Deployment is paused, or while all stable pods are
+// unavailable.
+//
+// See checkPromises in policy_model_test.go.
+func TestGuaranteeAbort(t *testing.T) {
+	policies.Check(t, plannertest.Mutant{
+		Name:    "never aborts",
+		Mistake: forgetting("abortOnDeadline"),
+	})
+}
+
+// The policy surgeOnDrain starts a working replacement for each pod on a cordoned node, even if the
+// rollout is stuck.
+//
+// Exception: There are at most maxSurge and at most replicas replacements at a time.
+//
+// Exception: A stuck rollout makes room only after progressDeadlineSeconds, and only if an old
+// revision works.
+//
+// See checkPromises in policy_model_test.go.
+func TestGuaranteeSurgeOnDrain(t *testing.T) {
+	policies.Check(t, plannertest.Mutant{
+		Name:    "starts no replacement",
+		Mistake: forgetting("surgeOnDrain"),
+	})
+}

@@ -1,0 +1,136 @@
+package rollout_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+)
+
+// This file has the inequalities of the guarantees that are checked in scenarios. They see only the
+// spec and the pods, and never what the planner records.
+
+// playEdits checks a Deployment whenever it has come to rest.
+func playEdits(t *testing.T, chance *rand.Rand, mistake plannertest.Mistake) *story {
+	s := drawScenario(t, chance, mistake, pick(chance, true, true, true, false))
+	if s.partition != "0" {
+		s.watchPausedCanary()
+	}
+	for range 3 {
+		s.disturb()
+		s.checkAtRest()
+	}
+	s.cordon("node1", false)
+	s.pause(false, 20*minute)
+	s.checkAtRest()
+	s.checkFinalSizes()
+	return s.story
+}
+
+// bounds returns replicas + maxSurge, replicas - maxUnavailable, and the pods of the partition.
+func (s *scenario) bounds() (maxPods, minAvailable, kept int) {
+	spec := s.web().Spec
+	replicas := int(*spec.Replicas)
+	surge, _ := intstr.GetScaledValueFromIntOrPercent(spec.Strategy.RollingUpdate.MaxSurge, replicas, true)
+	unavailable, _ := intstr.GetScaledValueFromIntOrPercent(spec.Strategy.RollingUpdate.MaxUnavailable, replicas, false)
+	kept, _ = intstr.GetScaledValueFromIntOrPercent(new(intstr.Parse(s.partition)), replicas, true)
+	if surge == 0 && unavailable == 0 {
+		unavailable = 1
+	}
+	return replicas + surge, replicas - unavailable, min(kept, replicas)
+}
+
+func (s *scenario) checkAtRest() {
+	maxPods, minAvailable, kept := s.bounds()
+	count, ready := s.count(), len(s.readyPods(""))
+	s.demand("ScaleDown", total(count) <= maxPods, "%d pods exist, and %d may", total(count), maxPods)
+	if s.partition != "0" {
+		s.demand("CanaryAvailability", ready >= minAvailable, "%d pods are ready, want %d", ready, minAvailable)
+		s.demand("PartitionIsReached", count["v1"] >= kept, "v1 has %d pods, want %d", count["v1"], kept)
+	}
+}
+
+// checkFinalSizes checks a Deployment that is neither paused nor drained. No order of events may
+// promote a canary, or abort a healthy one.
+func (s *scenario) checkFinalSizes() {
+	spec := s.web().Spec
+	image := imageOf(&spec.Template.Spec)
+	if strings.HasPrefix(image, "bad") {
+		if !s.aborts || s.partition == "0" {
+			return
+		}
+		image = "v1"
+	}
+	_, _, kept := s.bounds()
+	want := map[string]int{"v1": kept}
+	want[image] += int(*spec.Replicas) - kept
+	s.demand("PartitionIsReached", s.pods() == tell(want), "the pods are %s, want %s", s.pods(), tell(want))
+}
+
+// watchPausedCanary checks each write of a ReplicaSet, once the status shows the pause.
+func (s *scenario) watchPausedCanary() {
+	var pausedAt int64 // a generation
+	s.OnWrite(func(w sim.Write) {
+		switch before := w.Before.(type) {
+		case *appsv1.Deployment:
+			if !before.Spec.Paused {
+				pausedAt = w.After.GetGeneration()
+			}
+		case *appsv1.ReplicaSet:
+			after, exists := w.After.(*appsv1.ReplicaSet)
+			if exists && *after.Spec.Replicas > *before.Spec.Replicas {
+				d, image := s.web(), imageOf(&after.Spec.Template.Spec)
+				isPaused := d.Spec.Paused && d.Status.ObservedGeneration >= pausedAt
+				s.demand("PausedCanary", !isPaused || image == "v1", "%s grows to %d", image, *after.Spec.Replicas)
+			}
+		}
+	})
+}
+
+// playRefusedScaleUp plays the same scenario twice. In one of them, the last scale-up is refused.
+func playRefusedScaleUp(t *testing.T, chance *rand.Rand, mistake plannertest.Mistake) *story {
+	seed, hasPartition := chance.Uint64(), pick(chance, true, false)
+	added, breaksTemplate := pick[int32](chance, 1, 4, 9, 16), pick(chance, true, false)
+	play := func(refusals int) *scenario {
+		s := drawScenario(t, newChance(seed), mistake, hasPartition)
+		s.disturb()
+		if refusals > 0 {
+			s.refuse(pick(chance, 0, 0, 1), refusals)
+		}
+		s.SetImage("bad3", components.Behavior{Missing: true})
+		s.edit(fmt.Sprintf("%d more replicas", added), 20*minute, func(d *appsv1.Deployment) {
+			*d.Spec.Replicas += added
+			if breaksTemplate {
+				d.Spec.Template = template("bad3")
+			}
+		})
+		return s
+	}
+	control, s := play(0), play(pick(chance, 1, 1, 2, 5))
+	s.demand("RefusedScaleUp", len(s.readyPods("")) >= len(control.readyPods("")),
+		"the pods are %s, and without the refusal %s", s.pods(), control.pods())
+	return s.story
+}
+
+// playSteadyFault gives a Deployment time to adjust to a fault. After that, no pod may be created.
+func playSteadyFault(t *testing.T, chance *rand.Rand, mistake plannertest.Mistake) *story {
+	s := drawScenario(t, chance, mistake, pick(chance, true, true, false))
+	s.disturb()
+	passMinute := s.drawSteadyFault()
+	for range 25 {
+		passMinute()
+	}
+	clear(s.created)
+	for range 12 { // longer than the progress deadline, and than two back-offs of the kubelet
+		passMinute()
+	}
+	s.demand("NoChurn", len(s.created) == 0, "pods are still created: %s", tell(s.created))
+	return s.story
+}
