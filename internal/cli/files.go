@@ -34,9 +34,9 @@ func (p program) unpack(isRecursive bool, names []string) (inputs []manifest.Inp
 		err := p.open(name, func(shown string, r io.Reader) (err error) {
 			var read []manifest.Input
 			if isFolder(name) {
-				read, err = manifest.ReadFolder(name, isRecursive)
+				read, err = manifest.ReadFolder(name, isRecursive, p.guard)
 			} else {
-				read, err = manifest.ReadFile(shown, r)
+				read, err = manifest.ReadFile(shown, r, p.guard)
 			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", shown, err)
@@ -92,7 +92,7 @@ func (p program) readDump(names []string) manifest.Dump {
 func (p program) readFiles(isCluster bool, files ...string) (items []manifest.Item, invalid []error) {
 	inputs, invalid := p.readInputs(isCluster, files...)
 	for _, input := range inputs {
-		for _, d := range manifest.Documents(input.Name, input.Data) {
+		for _, d := range input.Documents() {
 			if d.Err != nil {
 				invalid = append(invalid, fmt.Errorf("%s: %w", d.Where, d.Err))
 				continue

@@ -39,9 +39,8 @@ func Main() int {
 	if strings.HasPrefix(filepath.Base(os.Args[0]), "kubectl-") {
 		p.stdout, p.stderr = plugin{p.stdout}, plugin{p.stderr}
 	}
-	guardMemory(os.Stderr)
 	defer paceCollector()()
-	return p.run(os.Args[1:])
+	return p.runWithin(memoryLimit(), os.Args[1:])
 }
 
 // plugin writes what the program says in the words of somebody who calls it as a plugin of kubectl.
@@ -80,6 +79,7 @@ type program struct {
 	terminal                      io.Writer // shows how far long work is; nil if nobody looks
 	// dumpLogs are the logs that stood between the objects of --from. A pipe cannot be read again.
 	dumpLogs map[manifest.Log]string
+	guard    manifest.Guard // see runWithin
 }
 
 // The exit statuses.

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"math"
 	"os"
 	"regexp"
@@ -10,37 +9,58 @@ import (
 	"runtime/metrics"
 	"strconv"
 	"time"
-
-	"github.com/kubeplan/kubeplan/internal/input/manifest"
 )
 
 // The Go runtime reserves addresses in arenas of 64 MiB. The first arena has room for a small
 // input. The spare addresses suffice for the next arena and a thread, until the guard looks again.
 const leastRoom, spareAddresses = 48 << 20, 160 << 20
 
-// guardMemory ends the process with a clear message before it runs out of memory. Otherwise the Go
-// runtime prints a trace, or the kernel kills the process without a word.
-func guardMemory(stderr io.Writer) {
-	available := availableMemory(os.ReadFile)
-	if available == math.MaxInt64 {
-		return
+// runWithin is like run, but gives up with a clear message when the memory runs out. Otherwise the
+// Go runtime prints a trace, or the kernel kills the process without a word. The command cannot be
+// interrupted, so the process has to end after runWithin has returned.
+func (p program) runWithin(checkRoom func(more int64) error, args []string) int {
+	status, requests, granted := make(chan int, 1), make(chan int64), make(chan struct{})
+	p.guard = func(bytes int64) {
+		requests <- bytes
+		<-granted
 	}
-	// The garbage collector works harder before the guard gives up.
+	go func() { status <- p.run(args) }()
+
+	ticks := time.Tick(20 * time.Millisecond)
+	var err error
+	for err == nil {
+		select {
+		case exit := <-status:
+			return exit
+		case <-ticks:
+			err = checkRoom(0)
+		case bytes := <-requests:
+			if err = checkRoom(bytes); err == nil {
+				granted <- struct{}{}
+			}
+		}
+	}
+	fmt.Fprintf(p.stderr, "kubeplan: %v\n", err)
+	return exitError
+}
+
+// memoryLimit returns a function that fails if the process has no room for some more bytes.
+func memoryLimit() (checkRoom func(more int64) error) {
+	available := availableMemory(os.ReadFile)
+	// The garbage collector works harder before the program gives up.
 	debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), available/100*80))
 	hasUlimit := freeAddresses(os.ReadFile) != math.MaxInt64
-	check := func(more int64) {
+	return func(more int64) error {
 		used, room := readMetric("/memory/classes/total:bytes"), available
 		if hasUlimit { // each new thread takes addresses too, which are no part of the heap
 			room = min(room, max(used+freeAddresses(os.ReadFile)-spareAddresses, leastRoom))
 		}
 		if used+more > room/100*92 {
-			fmt.Fprintf(stderr, "kubeplan: the input does not fit into the %d MiB of memory that are available: "+
-				"read fewer namespaces or kinds, or use a machine with more memory\n", room>>20)
-			os.Exit(exitError)
+			return fmt.Errorf("the input does not fit into the %d MiB of memory that are available: "+
+				"read fewer namespaces or kinds, or use a machine with more memory", room>>20)
 		}
+		return nil
 	}
-	manifest.BeforeAllocating = check
-	every(20*time.Millisecond, func() { check(0) })
 }
 
 // paceCollector adapts the garbage collector to the heap, until done is called. A small heap may

@@ -1,7 +1,12 @@
 package cli
 
 import (
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"fmt"
 	"math"
+	"strings"
 	"testing"
 )
 
@@ -22,6 +27,31 @@ func TestAvailableMemory(t *testing.T) {
 		got := availableMemory(func(file string) ([]byte, error) { return []byte(c.files[file]), nil })
 		if got != c.want {
 			t.Errorf("%s: got %d, want %d", name, got, c.want)
+		}
+	}
+}
+
+// A small file can need a large block of memory when it is unpacked.
+func TestRunWithin(t *testing.T) {
+	checkRoom := func(more int64) error {
+		if more > 1<<20 {
+			return errors.New("no room")
+		}
+		return nil
+	}
+	for _, command := range []string{"plan -", "why --from -", "preview --base testdata/checkout.yaml -f -"} {
+		for size, fits := range map[int]bool{1 << 10: true, 2 << 20: false} {
+			var packed bytes.Buffer
+			w := gzip.NewWriter(&packed)
+			fmt.Fprint(w, checkout, strings.Repeat("\n", size))
+			if err := w.Close(); err != nil {
+				t.Fatal(err)
+			}
+			p, _, stderr := newProgram(packed.String())
+			status := p.runWithin(checkRoom, strings.Fields(command))
+			if givesUp := status == exitError && stderr.String() == "kubeplan: no room\n"; givesUp == fits {
+				t.Errorf("%s with %d bytes: exit %d\n%s", command, size, status, stderr)
+			}
 		}
 	}
 }

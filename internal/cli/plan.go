@@ -274,7 +274,7 @@ func mergeEqual(sorted []manifest.Item) []manifest.Item {
 // readPolicy reads a policy file as JSON.
 func (p program) readPolicy(file string) (policy []byte, err error) {
 	err = p.open(file, func(name string, r io.Reader) error {
-		data, err := manifest.ReadAll(r)
+		data, err := manifest.ReadAll(r, p.guard)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, withoutPath(err))
 		}

@@ -28,7 +28,7 @@ import (
 func (p program) answerRequests(files []string) (valid bool, err error) {
 	valid = true
 	answerLines := func(name string, r io.Reader) error {
-		lines, err := withoutMark(r)
+		lines, err := p.withoutMark(r)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, withoutPath(err))
 		}
@@ -60,7 +60,7 @@ func (p program) answerRequests(files []string) (valid bool, err error) {
 
 // withoutMark reads requests behind a byte order mark, if there is one. Windows PowerShell writes
 // UTF-16, which comes from a file and so is read as a whole.
-func withoutMark(r io.Reader) (*bufio.Reader, error) {
+func (p program) withoutMark(r io.Reader) (*bufio.Reader, error) {
 	lines := bufio.NewReader(r)
 	begin, _ := lines.Peek(1) // a pipe may hold no more for now
 	if len(begin) == 0 || begin[0] < 0x80 {
@@ -70,9 +70,9 @@ func withoutMark(r io.Reader) (*bufio.Reader, error) {
 		_, err := lines.Discard(len(mark))
 		return lines, err
 	}
-	data, err := manifest.ReadAll(lines)
+	data, err := manifest.ReadAll(lines, p.guard)
 	if err == nil {
-		data, err = manifest.Text(data)
+		data, err = manifest.Text(data, p.guard)
 	}
 	return bufio.NewReader(bytes.NewReader(data)), err
 }

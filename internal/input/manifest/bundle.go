@@ -20,26 +20,26 @@ type bundle func(visit func(name string, open func() (io.ReadCloser, error)) err
 
 // ReadFile reads a file or a pipe. If it is a tar or zip archive, ReadFile returns the YAML and
 // JSON files in it. Nothing is written to disk.
-func ReadFile(name string, r io.Reader) ([]Input, error) {
+func ReadFile(name string, r io.Reader, guard Guard) ([]Input, error) {
 	if file, size, ok := regularFile(r); ok { // an archive may be larger than the limit: most of it is logs
 		if archive := asArchive(name, io.NewSectionReader(file, 0, size)); archive != nil {
-			return archive.read(name, "archive")
+			return archive.read(name, "archive", guard)
 		}
 	}
-	data, err := ReadAll(r)
+	data, err := ReadAll(r, guard)
 	if err != nil {
 		return nil, err
 	}
 	if archive := asArchive(name, io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))); archive != nil {
-		return archive.read(name, "archive")
+		return archive.read(name, "archive", guard)
 	}
-	return []Input{{Name: name, Data: data}}, nil
+	return []Input{{Name: name, Data: data, Guard: guard}}, nil
 }
 
 // ReadFolder reads the YAML and JSON files of a folder, and optionally those of its subfolders. It
 // follows symbolic links.
-func ReadFolder(folder string, isRecursive bool) ([]Input, error) {
-	return folderBundle(folder, isRecursive, os.Stat).read(folder, "folder")
+func ReadFolder(folder string, isRecursive bool, guard Guard) ([]Input, error) {
+	return folderBundle(folder, isRecursive, os.Stat).read(folder, "folder", guard)
 }
 
 // Files returns the names of the files that [ReadFolder] reads. Reading them reports the errors.
@@ -141,7 +141,7 @@ func asArchive(name string, data *io.SectionReader) bundle {
 
 // read returns the files that may contain objects. It goes through them twice: the first pass only
 // counts their unpacked bytes, so that a bundle over the limit takes no memory.
-func (b bundle) read(name, what string) (inputs []Input, err error) {
+func (b bundle) read(name, what string, guard Guard) (inputs []Input, err error) {
 	total, sizes, damaged := int64(0), []int64{}, map[int]error{}
 	err = b.each(func(_ string, r io.Reader) error {
 		size, err := count(r, Limit-total)
@@ -165,8 +165,8 @@ func (b bundle) read(name, what string) (inputs []Input, err error) {
 			inputs = append(inputs, Input{Name: file, Bundle: name, Err: err})
 			return nil
 		}
-		data := allocate(sizes[len(inputs)])
-		inputs = append(inputs, Input{Name: file, Data: data, Bundle: name})
+		data := guard.allocate(sizes[len(inputs)])
+		inputs = append(inputs, Input{Name: file, Data: data, Guard: guard, Bundle: name})
 		_, err := io.ReadFull(r, data)
 		return err
 	})

@@ -77,7 +77,7 @@ type file struct {
 
 func (r Reader) readInput(input Input, isDump bool) file {
 	if input.Err == nil {
-		input.Data, input.Err = decoded(input.Data)
+		input.Data, input.Err = decoded(input.Data, input.Guard)
 	}
 	if input.Err != nil {
 		return file{Input: input, invalid: []error{Document{Where: input.Name, Err: input.Err}.error()}}
@@ -100,7 +100,7 @@ func (r Reader) readInput(input Input, isDump bool) file {
 
 func (r Reader) parse(input Input, isDump bool, isValid func([]byte) bool) file {
 	f := file{Input: input}
-	for _, d := range documents(input.Name, input.Data, isValid) {
+	for _, d := range input.documents(isValid) {
 		if d.Err != nil {
 			f.invalid = append(f.invalid, d.error())
 		} else {

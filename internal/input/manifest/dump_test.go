@@ -157,10 +157,10 @@ func TestArchives(t *testing.T) {
 	_, _ = tarWriter.Close(), zipWriter.Close()
 	want := []Input{{Name: "x/d/a.json", Data: []byte("1"), Bundle: "x"}, {Name: "x/d/b.YAML.gz", Data: []byte("2"), Bundle: "x"}}
 	for format, data := range map[string][]byte{"tar": tarred.Bytes(), "tar.gz": compressed(tarred.Bytes()), "zip": zipped.Bytes()} {
-		if got, err := ReadFile("x", bytes.NewReader(data)); err != nil || !cmp.Equal(got, want) {
+		if got, err := ReadFile("x", bytes.NewReader(data), nil); err != nil || !cmp.Equal(got, want) {
 			t.Errorf("%s: got %q, %v", format, got, err)
 		}
-		if got, err := ReadFile("x", bytes.NewReader(data[:len(data)*2/5])); err == nil {
+		if got, err := ReadFile("x", bytes.NewReader(data[:len(data)*2/5]), nil); err == nil {
 			t.Errorf("%s that was cut off: got %q", format, got)
 		}
 	}
@@ -168,8 +168,8 @@ func TestArchives(t *testing.T) {
 
 // The fourth byte of a bzip2 file is its compression level.
 func TestBzip2(t *testing.T) {
-	data, err := decompressAll([]byte("\x42\x5a\x68\x31\x31\x41\x59\x26\x53\x59\xa7\x26\xdd\x4e\x00\x00\x00\x00\x80\x00" +
-		"\x0a\x20\x00\x21\x00\x82\xb1\x77\x24\x53\x85\x09\x0a\x72\x6d\xd4\xe0"))
+	data, err := decompressAll([]byte("\x42\x5a\x68\x31\x31\x41\x59\x26\x53\x59\xa7\x26\xdd\x4e\x00\x00\x00\x00\x80\x00"+
+		"\x0a\x20\x00\x21\x00\x82\xb1\x77\x24\x53\x85\x09\x0a\x72\x6d\xd4\xe0"), nil)
 	if string(data) != "{}" || err != nil {
 		t.Errorf("%q, %v", data, err)
 	}
@@ -192,7 +192,7 @@ func TestLimits(t *testing.T) {
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		inputs, err := ReadFile(name, bytes.NewReader(data))
+		inputs, err := ReadFile(name, bytes.NewReader(data), nil)
 		if err == nil {
 			err = ReadDump(inputs...).Err()
 		}
@@ -226,11 +226,11 @@ func TestYAML(t *testing.T) {
 	} {
 		var got, want any
 		whole, _ := yaml.ToJSON([]byte(c.text))
-		data, err := yamlToJSON([]byte(c.text))
+		data, err := yamlToJSON([]byte(c.text), nil)
 		if err != nil || json.Unmarshal(data, &got) != nil || json.Unmarshal(whole, &want) != nil || !cmp.Equal(got, want) {
 			t.Errorf("%q: got %s, %v, want %v", c.text, data, err, want)
 		}
-		if isSplit := listToJSON([]byte(c.text)) != nil; isSplit != c.isSplit {
+		if isSplit := listToJSON([]byte(c.text), nil) != nil; isSplit != c.isSplit {
 			t.Errorf("%q is read in parts: %t", c.text, isSplit)
 		}
 	}
@@ -242,7 +242,7 @@ func TestIndentation(t *testing.T) {
 		"{\n  \"a\": \"" + long + "\"\n}\n---\nb:\n  c: 1": "{\n\"a\": \"" + long + "\"\n}\n---\nb:\n  c: 1",
 		"b:\n  c: 1\n": "b:\n  c: 1\n",
 	} {
-		if got, err := ReadAll(strings.NewReader(text)); err != nil || string(got) != want {
+		if got, err := ReadAll(strings.NewReader(text), nil); err != nil || string(got) != want {
 			t.Errorf("got %.40q, %v, want %.40q", got, err, want)
 		}
 	}
@@ -273,7 +273,7 @@ func TestLinks(t *testing.T) {
 	} else if err != nil {
 		t.Fatal(err)
 	}
-	inputs, err := ReadFolder(folder, true)
+	inputs, err := ReadFolder(folder, true, nil)
 	got := map[string]error{}
 	for _, input := range inputs {
 		got[filepath.ToSlash(strings.TrimPrefix(input.Name, folder))] = input.Err

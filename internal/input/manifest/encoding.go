@@ -7,8 +7,8 @@ import (
 )
 
 // Text returns the objects of an input as UTF-8 text.
-func Text(data []byte) ([]byte, error) {
-	data, err := decoded(data)
+func Text(data []byte, guard Guard) ([]byte, error) {
+	data, err := decoded(data, guard)
 	if err != nil {
 		return nil, err
 	}
@@ -18,8 +18,8 @@ func Text(data []byte) ([]byte, error) {
 
 // decoded returns an input as UTF-8 without a byte order mark. It may have been compressed, or
 // saved by Windows PowerShell, which writes UTF-16.
-func decoded(data []byte) ([]byte, error) {
-	data, err := decompressAll(data)
+func decoded(data []byte, guard Guard) ([]byte, error) {
+	data, err := decompressAll(data, guard)
 	if err != nil {
 		return nil, err
 	}

@@ -17,18 +17,24 @@ const Limit = 1 << 30
 
 var errTooLarge = errors.New("the input is larger than the limit of 1 GiB: save fewer namespaces or kinds")
 
-// BeforeAllocating is called before an input takes a large block of memory at once. A program may
-// set it at its start, to end with a clear message if that memory is not available.
-var BeforeAllocating = func(bytes int64) {}
+// A Guard is called before an input takes a large block of memory at once. With it, a program can
+// end with a clear message if that memory is not available. A Guard may be nil.
+type Guard func(bytes int64)
 
-func allocate(size int64) []byte {
-	BeforeAllocating(size)
+func (g Guard) announce(size int64) {
+	if g != nil {
+		g(size)
+	}
+}
+
+func (g Guard) allocate(size int64) []byte {
+	g.announce(size)
 	return make([]byte, size)
 }
 
 // ReadAll reads an input up to the limit. The indentation of JSON does not count. Another file that
 // is too large takes no memory.
-func ReadAll(r io.Reader) ([]byte, error) {
+func ReadAll(r io.Reader, guard Guard) ([]byte, error) {
 	_, size, _ := regularFile(r)
 	r = withoutIndentation(bufio.NewReaderSize(r, 64<<10))
 	first := int64(4 << 10)
@@ -39,7 +45,7 @@ func ReadAll(r io.Reader) ([]byte, error) {
 	}
 	var chunks [][]byte
 	for total, next := 0, first; total <= Limit; next = min(2*next, 1<<20) {
-		chunk := allocate(next)
+		chunk := guard.allocate(next)
 		n, err := io.ReadFull(r, chunk)
 		chunks, total = append(chunks, chunk[:n]), total+n
 		switch {
@@ -49,7 +55,7 @@ func ReadAll(r io.Reader) ([]byte, error) {
 		case len(chunks) == 1:
 			return chunks[0], nil
 		default:
-			BeforeAllocating(int64(total))
+			guard.announce(int64(total))
 			return bytes.Join(chunks, nil), nil
 		}
 	}
@@ -106,7 +112,7 @@ func decompress(r io.Reader) (io.Reader, error) {
 
 // decompressAll reads compressed data twice: first it only counts, so that data over the limit
 // takes no memory.
-func decompressAll(data []byte) ([]byte, error) {
+func decompressAll(data []byte, guard Guard) ([]byte, error) {
 	r, err := decompress(bytes.NewReader(data))
 	if _, isPlain := r.(*bufio.Reader); isPlain || err != nil {
 		return data, explainEOF(err)
@@ -116,7 +122,7 @@ func decompressAll(data []byte) ([]byte, error) {
 		return nil, explainEOF(err)
 	}
 	r, _ = decompress(bytes.NewReader(data)) // it has worked once
-	data = allocate(size)
+	data = guard.allocate(size)
 	_, err = io.ReadFull(r, data)
 	return data, err
 }

@@ -38,19 +38,25 @@ type Input struct {
 	Bundle string
 	// Err says why a file of a bundle could not be unpacked.
 	Err error
+	// Guard is told when the input is unpacked or converted.
+	Guard Guard
 }
 
 // Documents splits an input into its values: YAML documents, JSON values one after the other, or
 // both. The name is that of the file, if it has one. Empty documents, as templates leave them
 // behind, do not count.
-func Documents(name string, data []byte) []Document { return documents(name, data, json.Valid) }
+func Documents(name string, data []byte) []Document { return Input{Name: name, Data: data}.Documents() }
+
+// Documents is like the function [Documents], with the guard of the input.
+func (input Input) Documents() []Document { return input.documents(json.Valid) }
 
 // documents leaves it to the caller to find out whether a value is JSON, if that is read anyway.
-func documents(name string, data []byte, isValid func([]byte) bool) []Document {
+func (input Input) documents(isValid func([]byte) bool) []Document {
+	name := input.Name
 	if name != "" {
 		name += ": "
 	}
-	text, err := Text(data)
+	text, err := Text(input.Data, input.Guard)
 	if err == nil {
 		err = mistake(text)
 	}
@@ -66,6 +72,7 @@ func documents(name string, data []byte, isValid func([]byte) bool) []Document {
 		found = append(found, Document{Where: where, JSON: value, Err: err})
 	}
 	for _, part := range parts(text) {
+		part.guard = input.Guard
 		first := len(found)
 		if err := part.values(isValid, func(line int, value []byte) { add(line, value, nil) }); err != nil {
 			add(part.lineAt(skipSpace(part.text, 0)), nil, err)
@@ -82,6 +89,7 @@ func documents(name string, data []byte, isValid func([]byte) bool) []Document {
 type part struct {
 	text  []byte
 	lines int // before it in the input
+	guard Guard
 }
 
 // parts cuts at the lines that begin with "---" or "...", which can be nothing else in YAML and
@@ -169,7 +177,7 @@ func (p part) yamlValue() ([]byte, error) {
 	p.lines += bytes.Count(p.text[:len(p.text)-len(text)], []byte("\n"))
 	p.text = text
 
-	value, err := yamlToJSON(p.text)
+	value, err := yamlToJSON(p.text, p.guard)
 	if err != nil {
 		return nil, p.yamlError(err)
 	}

@@ -160,7 +160,7 @@ var (
 
 // quoteMasks puts quotes around the masks of a redactor that knows neither YAML nor JSON.
 func quoteMasks(input Input) (quoted Input, isChanged bool) {
-	data, err := Text(input.Data)
+	data, err := Text(input.Data, input.Guard)
 	if err != nil || !bytes.Contains(data, []byte("***")) {
 		return input, false
 	}

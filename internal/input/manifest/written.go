@@ -22,7 +22,7 @@ import (
 func Manifests(inputs ...Input) (items []Item, err error) {
 	var wrong []error
 	for _, input := range inputs {
-		for _, d := range Documents(input.Name, input.Data) {
+		for _, d := range input.Documents() {
 			repeated := d.acceptRepeatedKeys()
 			if d.Err != nil {
 				wrong = append(wrong, d.error())

@@ -18,11 +18,11 @@ import (
 )
 
 // yamlToJSON converts one YAML document. A key that stands twice is an error.
-func yamlToJSON(text []byte) (value json.RawMessage, err error) {
+func yamlToJSON(text []byte, guard Guard) (value json.RawMessage, err error) {
 	if isInflated(text) {
 		return nil, errAliases
 	}
-	if list := listToJSON(text); list != nil {
+	if list := listToJSON(text, guard); list != nil {
 		return list, nil
 	}
 	err = yaml.UnmarshalStrict(text, &value)
@@ -76,7 +76,7 @@ func lineAfterEnd(text []byte) int {
 // listToJSON converts a list as kubectl prints it, one item at a time: the YAML reader needs about
 // 30 times the memory of what it reads at once. It returns nil for any other document, and if a
 // part cannot be read by itself. Reading the whole document then gives the result or the error.
-func listToJSON(text []byte) []byte {
+func listToJSON(text []byte, guard Guard) []byte {
 	var starts []int // of the items
 	key, end, at := -1, len(text), 0
 	for line := range bytes.Lines(text) {
@@ -112,7 +112,7 @@ func listToJSON(text []byte) []byte {
 	}
 	items[0] = slices.Concat(head[:len(head)-1], []byte(`,"items":[`), items[0])
 	items[len(items)-1] = slices.Concat(items[len(items)-1], []byte("]}"))
-	BeforeAllocating(int64(len(text)))
+	guard.announce(int64(len(text)))
 	return bytes.Join(items, []byte(","))
 }
 
