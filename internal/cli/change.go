@@ -191,16 +191,17 @@ func findFile(root string, isRecursive bool, test func(name string) bool) (found
 // renderers are the files that mark a folder which must be rendered first, and the commands for
 // that.
 var renderers = map[string]string{
-	"Chart.yaml":         "a Helm chart. Render it first: helm template RELEASE %s | kubeplan preview -f -",
-	"kustomization.yaml": "a Kustomize folder. Render it first: kubectl kustomize %s | kubeplan preview -f -",
-	"kustomization.yml":  "a Kustomize folder. Render it first: kubectl kustomize %s | kubeplan preview -f -",
+	"Chart.yaml":         "a Helm chart. Render it first: helm template RELEASE",
+	"kustomization.yaml": "a Kustomize folder. Render it first: kubectl kustomize",
+	"kustomization.yml":  "a Kustomize folder. Render it first: kubectl kustomize",
 }
 
 // readManifests reads files, folders and standard input.
 func (p program) readManifests(o previewOptions, names []string) ([]manifest.Item, error) {
 	for _, name := range names {
 		if file := findFile(name, o.isRecursive, func(file string) bool { return renderers[file] != "" }); file != "" {
-			return nil, fmt.Errorf("%[1]s is "+strings.ReplaceAll(renderers[filepath.Base(file)], "%s", "%[1]s"), filepath.Dir(file))
+			folder := filepath.Dir(file)
+			return nil, fmt.Errorf("%s is %s %s | %s preview -f -", folder, renderers[filepath.Base(file)], folder, p.name)
 		}
 		if err := p.checkSubfolders(name, o.isRecursive); err != nil {
 			return nil, err

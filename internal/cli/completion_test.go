@@ -23,6 +23,7 @@ func TestCompletion(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	t.Run("text stays text", func(t *testing.T) { checkBothNames(t, filepath.Join(bin, "kubectl-kubeplan")) })
 	ask := map[string]func(words string) *exec.Cmd{
 		"bash": func(words string) *exec.Cmd {
 			return exec.Command("bash", "-c", `eval "$(kubeplan completion bash)"; compopt() { :; }
@@ -58,22 +59,5 @@ func TestCompletion(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-// TestCalledByKubectl: somebody who types "kubectl kubeplan" is told to type that.
-func TestCalledByKubectl(t *testing.T) {
-	for args, want := range map[string]string{
-		"preview deploy/web": "for example: kubectl kubeplan preview deploy/web --restart\nRun 'kubectl kubeplan -h' for usage.",
-		"-h":                 "\tkubectl kubeplan why [KIND/NAME] [flags]",
-		"why -h":             "Usage: kubectl kubeplan why",
-		"--version":          "kubeplan ",
-	} {
-		p, stdout, stderr := newProgram("")
-		p.stdout, p.stderr = plugin{stdout}, plugin{stderr}
-		p.run(strings.Fields(args))
-		if text := stdout.String() + stderr.String(); !strings.Contains(text, want) {
-			t.Errorf("%s: %q is missing in\n%s", args, want, text)
-		}
 	}
 }

@@ -70,7 +70,7 @@ func TestCommandsOfTheDocs(t *testing.T) {
 		}
 		for _, block := range blocks {
 			for _, match := range call.FindAllStringSubmatch(block[1], -1) {
-				if _, _, err := parse(strings.Fields(match[1])); err != nil {
+				if _, _, err := parse("kubeplan", strings.Fields(match[1])); err != nil {
 					t.Errorf("%s: kubeplan %s: %v", page, match[1], err)
 				}
 			}

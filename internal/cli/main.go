@@ -10,7 +10,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
 	"time"
@@ -26,6 +25,7 @@ func Main() int {
 	runner := &kubectl.Runner{Terminal: os.Stderr, IsStdinTerminal: isTerminal(os.Stdin)}
 	p := program{
 		stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr,
+		name:           nameOf(os.Args[0]),
 		now:            time.Now,
 		sleep:          time.Sleep,
 		kubectl:        runner.Run,
@@ -36,21 +36,16 @@ func Main() int {
 	if isTerminal(os.Stderr) {
 		p.terminal = os.Stderr
 	}
-	if strings.HasPrefix(filepath.Base(os.Args[0]), "kubectl-") {
-		p.stdout, p.stderr = plugin{p.stdout}, plugin{p.stderr}
-	}
 	defer paceCollector()()
 	return p.runWithin(memoryLimit(), os.Args[1:])
 }
 
-// plugin writes what the program says in the words of somebody who calls it as a plugin of kubectl.
-type plugin struct{ io.Writer }
-
-var ownCommand = regexp.MustCompile(`\bkubeplan (preview|why|wait|plan|version|completion|-h)\b`)
-
-func (w plugin) Write(text []byte) (int, error) {
-	_, err := w.Writer.Write(ownCommand.ReplaceAll(text, []byte("kubectl kubeplan $1")))
-	return len(text), err
+// nameOf returns what a user types to run the program in this file.
+func nameOf(file string) string {
+	if strings.HasPrefix(filepath.Base(file), "kubectl-") {
+		return "kubectl kubeplan"
+	}
+	return "kubeplan"
 }
 
 // messages shows text of others as text.
@@ -68,6 +63,7 @@ func isTerminal(f *os.File) bool {
 
 // program is a run of the program, without its process.
 type program struct {
+	name           string // in the commands that it suggests: see nameOf
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	now            func() time.Time
@@ -96,13 +92,13 @@ func (p program) run(args []string) int {
 		p.complete(args[1:])
 		return exitOK
 	}
-	command, o, err := parse(args)
+	command, o, err := parse(p.name, args)
 	if errors.Is(err, flag.ErrHelp) {
-		fmt.Fprint(p.stdout, usage(command))
+		fmt.Fprint(p.stdout, usage(p.name, command))
 		return exitOK
 	}
 	if err != nil {
-		fmt.Fprintf(p.stderr, "kubeplan: %v\nRun 'kubeplan -h' for usage.\n", err)
+		fmt.Fprintf(p.stderr, "kubeplan: %v\nRun '%s -h' for usage.\n", err, p.name)
 		return exitError
 	}
 	if now := o.shared().now; !now.IsZero() {
@@ -142,16 +138,16 @@ func version() string {
 var help string
 
 // usage is the whole help, or what it says about one command and about all.
-func usage(command string) string {
-	help := strings.Replace(help, "SAVE-COMMAND", kubectl.SaveCommand(), 1)
+func usage(name, command string) string {
+	help := strings.NewReplacer("PROGRAM", name, "SAVE-COMMAND", kubectl.SaveCommand()).Replace(help)
 	_, section, found := strings.Cut(help, "\n# "+command+"\n\n")
 	if !found {
 		return help
 	}
 	section, _, _ = strings.Cut(section, "\n# ")
 	general, _, _ := strings.Cut(help, "\n# ")
-	_, synopsis, _ := strings.Cut(general, "\tkubeplan "+command)
+	_, synopsis, _ := strings.Cut(general, "\t"+name+" "+command)
 	synopsis, _, _ = strings.Cut(synopsis, "  ")
 	_, common, _ := strings.Cut(general, "All commands")
-	return fmt.Sprintf("Usage: kubeplan %s%s\n\n%s\nAll commands%s", command, synopsis, section, common)
+	return fmt.Sprintf("Usage: %s %s%s\n\n%s\nAll commands%s", name, command, synopsis, section, common)
 }

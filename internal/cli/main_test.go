@@ -34,7 +34,10 @@ var templateHash = regexp.MustCompile(`([-"])[4-9bcdf]{6,10}\b(-[a-z0-9]{5}\b)?`
 func newProgram(stdin string) (p program, stdout, stderr *bytes.Buffer) {
 	stdout, stderr = &bytes.Buffer{}, &bytes.Buffer{}
 	noCluster := func([]byte, ...string) ([]byte, error) { return nil, errors.New("kubectl get: no cluster") }
-	return program{stdin: strings.NewReader(stdin), stdout: stdout, stderr: stderr, now: noon, kubectl: noCluster, stopKubectlAt: func(time.Time) {}}, stdout, stderr
+	return program{
+		name: "kubeplan", stdin: strings.NewReader(stdin), stdout: stdout, stderr: stderr,
+		now: noon, kubectl: noCluster, stopKubectlAt: func(time.Time) {},
+	}, stdout, stderr
 }
 
 // session runs the program and returns all it did as text.

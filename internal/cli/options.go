@@ -45,6 +45,8 @@ func newOptions(command string) options {
 // commonOptions are what all commands have. Most of them say where the objects come from.
 type commonOptions struct {
 	kubectl.Flags
+	programName string // for errors that suggest a command
+
 	args []string // that are no flags
 	from []string
 	now  time.Time // zero: the clock
@@ -94,7 +96,7 @@ func flagsOf(o options) *flag.FlagSet {
 }
 
 // parse reads a command line. It returns the name of the command also with [flag.ErrHelp].
-func parse(args []string) (command string, o options, err error) {
+func parse(programName string, args []string) (command string, o options, err error) {
 	if len(args) == 0 {
 		return "", nil, errors.New("the command is missing: use preview, why, wait or plan")
 	}
@@ -116,6 +118,8 @@ func parse(args []string) (command string, o options, err error) {
 		o.shared().args = args[1:]
 		return command, o, o.check()
 	}
+
+	o.shared().programName = programName
 
 	// Flags may stand behind arguments.
 	flags := flagsOf(o)

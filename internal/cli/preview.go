@@ -204,13 +204,13 @@ func (p program) kindsWithPolicy(file string, change ...plan.Object) ([]workload
 var demo []byte
 
 const demoNotice = `This is an example on a simulated cluster: 6 pods get a new image.
-Preview a change of your own: kubeplan preview -f FILE, or kubeplan preview deploy/NAME --image CONTAINER=IMAGE
+Preview a change of your own: %[1]s preview -f FILE, or %[1]s preview deploy/NAME --image CONTAINER=IMAGE
 
 `
 
 // previewDemo previews a change in a cluster that exists only in memory.
 func (p program) previewDemo(o previewOptions) (int, error) {
-	fmt.Fprint(p.stderr, demoNotice)
+	fmt.Fprintf(p.stderr, demoNotice, p.name)
 	before, after, _ := bytes.Cut(demo, []byte("\n---\n"))
 	running, errBefore := manifest.Items(manifest.Input{Name: "demo.yaml", Data: before})
 	changed, errAfter := manifest.Items(manifest.Input{Name: "demo.yaml", Data: after})

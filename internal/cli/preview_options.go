@@ -131,7 +131,7 @@ func (o *previewOptions) check() error {
 		}
 		return nil
 	case o.selector != "" || o.drain.OneByOne || o.drain.Force || o.drain.DeleteEmptyDirData:
-		return errors.New("-l, --one-by-one, --force and --delete-emptydir-data can only be used with kubeplan preview drain")
+		return errors.New("-l, --one-by-one, --force and --delete-emptydir-data can only be used with preview drain")
 	case len(o.args) > 0:
 		kind, name, err := o.splitTarget()
 		if err != nil {
@@ -145,11 +145,12 @@ func (o *previewOptions) check() error {
 	case o.target != nil && len(o.manifests) > 0:
 		return errors.New("give a workload or -f, not both")
 	case o.target != nil && !isEdited:
-		return fmt.Errorf("say what changes, for example: kubeplan preview %s --restart", strings.Join(o.args, " "))
+		return fmt.Errorf("say what changes, for example: %s preview %s --restart", o.programName, strings.Join(o.args, " "))
 	case len(o.base) > 0 && len(o.lastRelease) > 0:
 		return errors.New("give --base or --last-release, not both: --base already counts as the last release")
 	case len(o.manifests) == 0 && (o.applyWith != "" || len(o.lastRelease) > 0):
-		return errors.New("--apply-with and --last-release need manifests: kubeplan preview -f FILE")
+		return fmt.Errorf("--apply-with and --last-release need manifests: %s preview -f FILE",
+			o.programName)
 	case readsStdin(o.manifests, o.base, o.lastRelease, o.from) > 1:
 		return errors.New("only one of -f, --base, --last-release and --from can read standard input (-)")
 	case len(o.base) > 0 && len(o.from) > 0:
@@ -157,9 +158,11 @@ func (o *previewOptions) check() error {
 	case o.watch && (len(o.from) > 0 || len(o.base) > 0 || o.target == nil && len(o.manifests) == 0):
 		return errors.New("--watch follows a real cluster: it needs a workload or -f, and cannot be used with --from or --base")
 	case o.target == nil && len(o.manifests) == 0 && (len(o.from) > 0 || len(o.base) > 0 || o.minAvailable != nil || o.within != 0):
-		return errors.New("say what changes: kubeplan preview -f FILE, or kubeplan preview deploy/NAME --restart")
+		return fmt.Errorf("say what changes: %[1]s preview -f FILE, or %[1]s preview deploy/NAME --restart",
+			o.programName)
 	case o.target == nil && isEdited:
-		return errors.New("--image, --replicas and --restart need a workload: kubeplan preview deploy/NAME ...")
+		return fmt.Errorf("--image, --replicas and --restart need a workload: %s preview deploy/NAME ...",
+			o.programName)
 	}
 	return nil
 }

@@ -42,7 +42,8 @@ func (o *waitOptions) check() error {
 	case len(ways) != 1:
 		return errors.New("name the workloads to wait for with exactly one of KIND/NAME..., -f FILE or -l SELECTOR")
 	case len(o.from) > 0 || !o.now.IsZero():
-		return errors.New("wait follows a real cluster, so it cannot be used with --from or --now: use kubeplan why for saved objects")
+		return fmt.Errorf("wait follows a real cluster, so it cannot be used with --from or --now: use %s why for saved objects",
+			o.programName)
 	case o.AllNamespaces && o.selector == "":
 		return errors.New("-A can only be used with -l: name the namespace with -n instead")
 	case o.timeout < 0 || o.grace < 0:

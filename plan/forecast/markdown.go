@@ -112,7 +112,7 @@ func (c *comment) add(parts ...string) {
 	for _, part := range parts {
 		if !c.isFull && c.Len()+len(part) > longestComment {
 			c.isFull = true
-			c.WriteString("\nThe rest does not fit into a comment. Run `kubeplan preview` for the whole report.\n")
+			c.WriteString("\nThe rest does not fit into a comment. Run the preview with `-o text` for the whole report.\n")
 		}
 		if !c.isFull {
 			c.WriteString(part)
