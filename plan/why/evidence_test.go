@@ -110,7 +110,27 @@ func evidenceCases() map[string]evidenceCase {
 	}
 	killedForMemory := strings.Replace(lastRun(137, 1), "exitCode", "reason: OOMKilled, exitCode", 1)
 	const zoneA, zoneB = "topology.kubernetes.io/zone: a", "topology.kubernetes.io/zone: b"
+	const ingress = `{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web, namespace: shop},
+  spec: {defaultBackend: {service: {name: db, port: {number: 1}}}}}`
 	return map[string]evidenceCase{
+		"a gate before the scheduler has looked": {
+			objects: []string{strings.Replace(podYAML("web-aaaaa", "n1", 30, ""), "nodeName: n1", "schedulingGates: [{name: quota}]", 1)},
+			says:    "gate quota",
+		},
+		"a Service that is not deleted": {
+			objects: []string{strings.Replace(databaseYAML(30), "namespace: shop",
+				"namespace: shop, finalizers: [example.com/dns], deletionTimestamp: '"+minutesAgo(30)+"'", 1)},
+			says: "^Stuck.*example.com/dns",
+		},
+		"an Ingress before isolated pods": {
+			objects: []string{ingress, databaseYAML(30), `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy,
+  metadata: {name: deny, namespace: shop}, spec: {podSelector: {}, policyTypes: [Ingress]}}`},
+			says: "NetworkPolicy deny",
+		},
+		"an Ingress before pods that listen on loopback": {
+			objects: []string{ingress, strings.Replace(databaseYAML(30), "{name: app}", "{name: app, args: ['--listen=127.0.0.1:1']}", 1)},
+			says:    "loopback",
+		},
 		"gone pods were evicted": {
 			objects: []string{one, ready, evicted("web-bbbbb", 40), evicted("web-ccccc", 4)},
 			says:    `^Done: .* but it has lost 2 pods in 40m \(Evicted\): node n1 is low on memory`,

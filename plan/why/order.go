@@ -2,7 +2,6 @@ package why
 
 import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/controllers"
-	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/health"
 	"github.com/kubeplan/kubeplan/plan/why/internal/hints"
 	"github.com/kubeplan/kubeplan/plan/why/internal/kubelet"
@@ -20,93 +19,93 @@ import (
 
 // signRules all run, for an object, for what it owns and for what it uses. An answer is a plain
 // Done only if none of them finds anything. The first sign that no rule explains becomes the note.
-var signRules = []rule[object]{
-	on(signs.NotReady),
-	on(signs.OnDeadNode),
-	on(signs.Restarts),
-	on(signs.FailedRecently),
-	on(signs.LostPods),
-	on(signs.PodSize),
-	on(signs.StatusLags),
-	on(signs.ClaimSize),
-	on(network.WhyNoAddress),
-	on(signs.Endpoints),
-	on(signs.Autoscaler),
-	on(signs.NodeProblem),
-	on(signs.Trouble),
-	on(signs.RepeatedWarning),
-}
+var signRules = inOrder("signRules",
+	forKind(signs.NotReady),
+	forKind(signs.OnDeadNode),
+	forKind(signs.Restarts),
+	forKind(signs.FailedRecently),
+	forKind(signs.LostPods),
+	forKind(signs.PodSize),
+	forKind(signs.StatusLags),
+	forKind(signs.ClaimSize),
+	forKind(network.WhyNoAddress),
+	forKind(signs.Endpoints),
+	forKind(signs.Autoscaler),
+	forKind(signs.NodeProblem),
+	forKind(signs.Trouble),
+	forKind(signs.RepeatedWarning),
+)
 
 // Workloads.
 var (
 	// asAWhole hold whatever the pods do.
-	asAWhole = []rule[controllers.Workload]{
-		when(controllers.BelieveStatus),
-		when(controllers.WhyInvalid),
-		of(health.WhyNotDeleted),
-		of(controllers.WhyJobFailed),
-		of(controllers.WhyJobNotCounted),
-		of(controllers.WhyQueued),
-		of(controllers.WhyRunRefused),
-		of(controllers.WhyRunFailed),
-		of(controllers.WhyNoRun),
-		of(controllers.WhyRunMissed),
-		of(controllers.WhyReplicasFlap),
-		of(controllers.WhyNotReplaced),
-		of(controllers.ExplainPartly), // the later rules believe the plan, which would create unknown pods again
-		when(controllers.ExplainPolicy),
-	}
+	asAWhole = inOrder("asAWhole",
+		controllers.BelieveStatus,
+		controllers.WhyInvalid,
+		forWorkloadKind(health.WhyNotDeleted),
+		forWorkloadKind(controllers.WhyJobFailed),
+		forWorkloadKind(controllers.WhyJobNotCounted),
+		forWorkloadKind(controllers.WhyQueued),
+		forWorkloadKind(controllers.WhyRunRefused),
+		forWorkloadKind(controllers.WhyRunFailed),
+		forWorkloadKind(controllers.WhyNoRun),
+		forWorkloadKind(controllers.WhyRunMissed),
+		forWorkloadKind(controllers.WhyReplicasFlap),
+		forWorkloadKind(controllers.WhyNotReplaced),
+		forWorkloadKind(controllers.ExplainPartly), // the later rules believe the plan, which would create unknown pods again
+		controllers.ExplainPolicy,
+	)
 
 	// onTheWay say what keeps a workload from its next step. A failing pod matters more than a
 	// request to a person.
-	onTheWay = []rule[controllers.Workload]{
-		when(controllers.WhyPodsRefused),
-		when(controllers.WhyPodsAreReplaced),
-		when(controllers.ExplainSteering),
-		when(controllers.WhyPodsFail),
-		when(controllers.WhyPersonNeeded),
-		of(controllers.WhyNotObserved),
-		of(controllers.WhyRunHangs),
-		of(controllers.WhyRunBeforeFailed),
-		when(controllers.WhyNoAction),
-		of(controllers.WhyDowntime),
-		when(controllers.WhyRunWaits),
-		when(controllers.NeedsTime),
-	}
+	onTheWay = inOrder("onTheWay",
+		controllers.WhyPodsRefused,
+		controllers.WhyPodsAreReplaced,
+		controllers.ExplainSteering,
+		controllers.WhyPodsFail,
+		controllers.WhyPersonNeeded,
+		forWorkloadKind(controllers.WhyNotObserved),
+		forWorkloadKind(controllers.WhyRunHangs),
+		forWorkloadKind(controllers.WhyRunBeforeFailed),
+		controllers.WhyNoAction,
+		forWorkloadKind(controllers.WhyDowntime),
+		controllers.WhyRunWaits,
+		controllers.NeedsTime,
+	)
 
 	// notes name what is wrong in the settings of a workload that is rolled out.
-	notes = []rule[controllers.Workload]{
-		of(controllers.WhyNotSteered),
-		of(controllers.WhyNoPods),
-		of(controllers.WhyAddressIsWrong),
-		of(controllers.WhyServiceFails),
-	}
+	notes = inOrder("notes",
+		forWorkloadKind(controllers.WhyNotSteered),
+		forWorkloadKind(controllers.WhyNoPods),
+		forWorkloadKind(controllers.WhyAddressIsWrong),
+		forWorkloadKind(controllers.WhyServiceFails),
+	)
 )
 
 // Pods.
 var (
-	podRules = []rule[subject.Pod]{
-		when(subject.Pod.Explain), // asks podCauses and podHints
-		when(kubelet.IsRunning),
-	}
+	podRules = inOrder("podRules",
+		subject.Pod.Explain, // asks podCauses and podHints
+		kubelet.IsRunning,
+	)
 
 	// podCauses are in the order in which a pod comes to life.
-	podCauses = []rule[subject.Pod]{
-		when(scheduler.WhyNotPlaced),
-		when(kubelet.WhyFailed),
-		when(nodes.WhyNodeUnreachable),
-		when(controllers.WhyPodNotCounted),
-		when(nodes.WhyNotGone),
-		when(kubelet.WhyContainerFails),
-		when(kubelet.WhyNoSandbox),
-		when(nodes.WhyNodeFails),
-		when(kubelet.WhyPulling),
-		when(kubelet.WhyGateIsClosed),
-		when(kubelet.WhyNotReady),
-	}
+	podCauses = inOrder("podCauses",
+		scheduler.WhyNotPlaced,
+		kubelet.WhyFailed,
+		nodes.WhyNodeUnreachable,
+		controllers.WhyPodNotCounted,
+		nodes.WhyNotGone,
+		kubelet.WhyContainerFails,
+		kubelet.WhyNoSandbox,
+		nodes.WhyNodeFails,
+		kubelet.WhyPulling,
+		kubelet.WhyGateIsClosed,
+		kubelet.WhyNotReady,
+	)
 
 	// podHints all run. Each may add to the cause what logs and neighbors show.
-	podHints = []func(subject.Pod, *finding.Finding){
+	podHints = inOrder("podHints",
 		hints.AddLog,
 		hints.AddProducer,
 		network.AddVolumeServer,
@@ -119,91 +118,91 @@ var (
 		hints.CompareWithTemplate,
 		hints.CompareRevisions,
 		hints.CompareSiblings,
-	}
+	)
 )
 
 // Pods without a node. scheduler.WhyNotPlaced asks one of these lists.
 var (
 	// undecidedRules are for a pod that the scheduler has not rejected.
-	undecidedRules = []rule[scheduler.Unscheduled]{
-		when(scheduler.Unscheduled.WhyGated),
-		when(scheduler.Unscheduled.WhyVolumeIsElsewhere),
-		when(scheduler.Unscheduled.WhyNoClaim),
-		when(scheduler.Unscheduled.WhyNotLookedAt),
-	}
+	undecidedRules = inOrder("undecidedRules",
+		scheduler.Unscheduled.WhyGated,
+		scheduler.Unscheduled.WhyVolumeIsElsewhere,
+		scheduler.Unscheduled.WhyNoClaim,
+		scheduler.Unscheduled.WhyNotLookedAt,
+	)
 
-	rejectedRules = []rule[scheduler.Unscheduled]{
-		when(scheduler.Unscheduled.WhyGated),
-		when(scheduler.Unscheduled.WhySchedulerFails),
-		when(scheduler.Unscheduled.WhyNoClaim),
-		when(scheduler.Unscheduled.WhyNoResourceClaim),
-		when(scheduler.Unscheduled.WhyPreempting),
-		when(scheduler.Unscheduled.WhyNodeIsComing),
-		when(scheduler.Unscheduled.WhyOtherSchedulerRefuses),
-		when(scheduler.Unscheduled.WhyNoNode),
-	}
+	rejectedRules = inOrder("rejectedRules",
+		scheduler.Unscheduled.WhyGated,
+		scheduler.Unscheduled.WhySchedulerFails,
+		scheduler.Unscheduled.WhyNoClaim,
+		scheduler.Unscheduled.WhyNoResourceClaim,
+		scheduler.Unscheduled.WhyPreempting,
+		scheduler.Unscheduled.WhyNodeIsComing,
+		scheduler.Unscheduled.WhyOtherSchedulerRefuses,
+		scheduler.Unscheduled.WhyNoNode,
+	)
 )
 
 // trafficRules say why clients may not reach a Service although its pods are ready.
-var trafficRules = []rule[object]{
-	on(network.WhyNoAddress),
-	on(network.WhyRouteFails),
-	on(health.WhyNotDeleted),
-	on(network.WhyIsolated),
-	on(network.WhyMisdirected),
-}
+var trafficRules = inOrder("trafficRules",
+	forKind(network.WhyNoAddress),
+	forKind(network.WhyRouteFails),
+	forKind(health.WhyNotDeleted),
+	forKind(network.WhyIsolated),
+	forKind(network.WhyMisdirected),
+)
 
 // routeRules run for each Service to which an Ingress or a route sends traffic.
-var routeRules = []rule[network.Route]{
-	when(network.Route.WhyMisrouted),
-	behind(network.WhyNoEndpoints),
-	when(network.Route.WhyPortFails),
-	behind(network.WhyIsolated),
-	behind(network.WhyMisdirected),
-}
+var routeRules = inOrder("routeRules",
+	network.Route.WhyMisrouted,
+	forBackend(network.WhyNoEndpoints),
+	network.Route.WhyPortFails,
+	forBackend(network.WhyIsolated),
+	forBackend(network.WhyMisdirected),
+)
 
-var serviceRules = []rule[network.Path]{
-	when(network.Path.IsNotChecked),
-	when(network.Path.WhyNoPodSelected),
-	when(network.Path.WhyMainPortFails),
-	when(network.Path.ExplainEndpoints),
-}
+var serviceRules = inOrder("serviceRules",
+	network.Path.IsNotChecked,
+	network.Path.WhyNoPodSelected,
+	network.Path.WhyMainPortFails,
+	network.Path.ExplainEndpoints,
+)
 
-var claimRules = []rule[object]{
-	on(storage.ExplainClaim),
-}
+var claimRules = inOrder("claimRules",
+	forKind(storage.ExplainClaim),
+)
 
-var nodeRules = []rule[object]{
-	on(nodes.WhyUnhealthy),
-	on(nodes.WhyLeaseExpired),
-	on(nodes.IsSchedulable),
-	on(nodes.WhyNotDrained),
-	on(nodes.IsCordoned),
-}
+var nodeRules = inOrder("nodeRules",
+	forKind(nodes.WhyUnhealthy),
+	forKind(nodes.WhyLeaseExpired),
+	forKind(nodes.IsSchedulable),
+	forKind(nodes.WhyNotDrained),
+	forKind(nodes.IsCordoned),
+)
 
 // troubleRules read what an object of any kind reports about itself.
-var troubleRules = []rule[object]{
-	on(health.WhyNotDeleted),
-	on(health.WhyStillTerminating),
-	on(health.WhyConditionIsBad),
-	on(health.WhyPhaseIsBad),
-	on(health.WhyItWarns),
-}
+var troubleRules = inOrder("troubleRules",
+	forKind(health.WhyNotDeleted),
+	forKind(health.WhyStillTerminating),
+	forKind(health.WhyConditionIsBad),
+	forKind(health.WhyPhaseIsBad),
+	forKind(health.WhyItWarns),
+)
 
 // ownRules follow routeRules. They say what is wrong with an owner itself, whatever its parts do.
-var ownRules = []rule[object]{
-	on(network.WhyNotServed),
-	on(signs.Trouble),
-	on(signs.Autoscaler),
-}
+var ownRules = inOrder("ownRules",
+	forKind(network.WhyNotServed),
+	forKind(signs.Trouble),
+	forKind(signs.Autoscaler),
+)
 
 // ownerRules are for all other kinds, such as custom resources and routes.
-var ownerRules = []rule[operators.Owner]{
-	when(operators.Owner.WhyPartFails),
-	when(operators.Owner.WhyItFails),
-	when(operators.Owner.IsNotObserved),
-	when(operators.Owner.HasOnlyRemarks),
-	when(operators.Owner.IsRoute),
-	when(operators.Owner.LacksPods),
-	when(operators.Owner.ReportsNoFailure),
-}
+var ownerRules = inOrder("ownerRules",
+	operators.Owner.WhyPartFails,
+	operators.Owner.WhyItFails,
+	operators.Owner.IsNotObserved,
+	operators.Owner.HasOnlyRemarks,
+	operators.Owner.IsRoute,
+	operators.Owner.LacksPods,
+	operators.Owner.ReportsNoFailure,
+)

@@ -2,9 +2,8 @@ package why
 
 import (
 	"cmp"
-	"path"
+	"fmt"
 	"reflect"
-	"runtime"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -19,12 +18,21 @@ import (
 )
 
 // A rule is a function from a narrow value to a finding. It returns nil if it does not apply.
-type rule[T any] struct {
-	name string // of the function, as in "kubelet.WhyPulling"
-	run  func(T) *finding.Finding
+type rule[T any] = func(T) *finding.Finding
+
+// list is one of the lists of order.go.
+type list[Rule any] struct {
+	rules []Rule
+	names []string // for each rule, as in "podCauses[3]". A finding records them for tests.
 }
 
-func when[T any](run func(T) *finding.Finding) rule[T] { return rule[T]{funcName(run), run} }
+func inOrder[Rule any](name string, rules ...Rule) list[Rule] {
+	l := list[Rule]{rules: rules}
+	for i := range rules {
+		l.names = append(l.names, fmt.Sprintf("%s[%d]", name, i))
+	}
+	return l
+}
 
 // object is what the rules about nodes and claims get.
 type object struct {
@@ -32,43 +40,38 @@ type object struct {
 	cluster *subject.Cluster
 }
 
-// on makes a rule of a function that needs only the cluster and an object of one Go type.
-func on[T plan.Object](run func(*subject.Cluster, T) *finding.Finding) rule[object] {
-	return rule[object]{funcName(run), func(o object) *finding.Finding {
+// forKind returns a rule that applies only to the objects that have the type T.
+func forKind[T plan.Object](run func(*subject.Cluster, T) *finding.Finding) rule[object] {
+	return func(o object) *finding.Finding {
 		if typed, ok := o.Object.(T); ok {
 			return run(o.cluster, typed)
 		}
 		return nil
-	}}
+	}
 }
 
-// of is like on, for a list of rules about workloads.
-func of[T plan.Object](run func(*subject.Cluster, T) *finding.Finding) rule[controllers.Workload] {
-	r := on(run)
-	return rule[controllers.Workload]{r.name, func(w controllers.Workload) *finding.Finding {
-		return r.run(object{w.Object, w.Cluster})
-	}}
+// forWorkloadKind is like forKind, for a list of rules about workloads.
+func forWorkloadKind[T plan.Object](run func(*subject.Cluster, T) *finding.Finding) rule[controllers.Workload] {
+	return func(w controllers.Workload) *finding.Finding {
+		return forKind(run)(object{w.Object, w.Cluster})
+	}
 }
 
-// behind makes a rule about a route of a function about its Service.
-func behind(run func(*subject.Cluster, *corev1.Service) *finding.Finding) rule[network.Route] {
-	return rule[network.Route]{funcName(run), func(r network.Route) *finding.Finding {
+// forBackend returns a rule that applies to the Service of a route, if that Service exists.
+func forBackend(run func(*subject.Cluster, *corev1.Service) *finding.Finding) rule[network.Route] {
+	return func(r network.Route) *finding.Finding {
 		if r.Service == nil {
 			return nil
 		}
 		return run(r.Cluster, r.Service)
-	}}
-}
-
-func funcName(function any) string {
-	return path.Base(runtime.FuncForPC(reflect.ValueOf(function).Pointer()).Name())
+	}
 }
 
 // first returns the finding of the first rule that has one, or nil.
-func first[T any](rules []rule[T], value T) *finding.Finding {
-	for _, r := range rules {
-		if found := r.run(value); found != nil {
-			found.Rules = append(found.Rules, r.name)
+func first[T any](l list[rule[T]], value T) *finding.Finding {
+	for i, run := range l.rules {
+		if found := run(value); found != nil {
+			found.Rules = append(found.Rules, l.names[i])
 			return found
 		}
 	}
@@ -110,11 +113,11 @@ func whyItFails(cluster *subject.Cluster, obj plan.Object) *finding.Finding {
 
 // addHints runs all hints, and records those that have changed the finding.
 func addHints(p subject.Pod, found *finding.Finding) {
-	for _, hint := range podHints {
+	for i, hint := range podHints.rules {
 		before := *found
 		hint(p, found)
 		if !reflect.DeepEqual(before, *found) {
-			found.Rules = append(found.Rules, funcName(hint))
+			found.Rules = append(found.Rules, podHints.names[i])
 		}
 	}
 }

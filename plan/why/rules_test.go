@@ -1,15 +1,8 @@
 package why
 
 import (
-	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"go/types"
-	"path/filepath"
 	"reflect"
-	"regexp"
-	"strconv"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -20,7 +13,12 @@ import (
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
+	"github.com/kubeplan/kubeplan/plan/why/internal/admission"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/why/internal/kubelet"
+	"github.com/kubeplan/kubeplan/plan/why/internal/scheduler"
+	"github.com/kubeplan/kubeplan/plan/why/internal/storage"
+	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 )
 
 // TestEveryRuleFires fails if a rule of order.go, or a row of a table, is part of no answer about
@@ -49,15 +47,34 @@ func TestEveryRuleFires(t *testing.T) {
 	logs := func(*corev1.Pod, string, bool) string { return "cannot open the database" }
 	crashing := readCluster(t, caseFile(t, "crash-exit-1"))
 	record(explain(Options{Logs: logs}.inquiry(crashing), plan.RefTo(crashing.List("Pod", "")[0])))
-	rules := rulesInOrder(t)
-	for _, r := range tableRows(t) {
-		rules = append(rules, r.place)
-	}
-	for _, rule := range rules {
+	for _, rule := range allRules() {
 		if !fired[rule] {
 			t.Errorf("%s never fires: add a case to testdata, or delete it", rule)
 		}
+		delete(fired, rule)
 	}
+	for rule := range fired {
+		t.Errorf("%s is unknown: add its list to allRules, or its table to tables", rule)
+	}
+}
+
+var tables = [][]subject.Row{
+	admission.Refusals, scheduler.Unplaced, storage.Bindings,
+	kubelet.Pulls, kubelet.Starts, kubelet.Mounts, kubelet.Probes, kubelet.Ends,
+}
+
+// allRules returns the names of all rules and rows.
+func allRules() []string {
+	names := slices.Concat(
+		signRules.names, asAWhole.names, onTheWay.names, notes.names,
+		podRules.names, podCauses.names, podHints.names, undecidedRules.names, rejectedRules.names,
+		trafficRules.names, routeRules.names, serviceRules.names, claimRules.names, nodeRules.names,
+		troubleRules.names, ownRules.names, ownerRules.names,
+	)
+	for _, row := range slices.Concat(tables...) {
+		names = append(names, row.Name)
+	}
+	return names
 }
 
 var clusters sync.Map
@@ -75,65 +92,16 @@ func readCluster(t *testing.T, file string) *snapshot.Cluster {
 	return cluster
 }
 
-// rulesInOrder returns the functions that the lists of order.go name.
-func rulesInOrder(t *testing.T) (names []string) {
-	entry := regexp.MustCompile(`(?m)^\t+(?:(?:when|of|on|behind)\()?([a-z]+\.[\w.]+)\)?,`)
-	for _, match := range entry.FindAllStringSubmatch(read(t, "order.go"), -1) {
-		names = append(names, match[1])
-	}
-	if len(names) < 50 {
-		t.Fatal("order.go has only these rules:", names)
-	}
-	return names
-}
-
 // TestNoRowMatchesEverything: only the last row of a table may take a message that nobody knows.
 func TestNoRowMatchesEverything(t *testing.T) {
-	for _, r := range tableRows(t) {
-		matchesUnknown := regexp.MustCompile(r.pattern).MatchString("it has gone wrong in other words")
-		if r.pattern == "" || matchesUnknown && !r.isLast {
-			t.Errorf("the row at %s matches everything", r.place)
-		}
-	}
-}
-
-// row is a row of a table.
-type row struct {
-	place, pattern string
-	isLast         bool
-}
-
-// tableRows reads the rows of all tables from the source, because the tables are not exported.
-func tableRows(t *testing.T) (rows []row) {
-	files, _ := filepath.Glob("internal/*/*.go")
-	positions := token.NewFileSet()
-	for _, name := range files {
-		file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for node := range ast.Preorder(file) {
-			table, isLiteral := node.(*ast.CompositeLit)
-			if !isLiteral || table.Type == nil || types.ExprString(table.Type) != "[]subject.Row" {
-				continue
-			}
-			for i, element := range table.Elts {
-				line := positions.Position(element.Pos()).Line
-				pattern := types.ExprString(element.(*ast.CallExpr).Args[1])
-				if literal, err := strconv.Unquote(pattern); err == nil {
-					pattern = literal
-				} else {
-					pattern = regexp.QuoteMeta(pattern) // it is made of constants
-				}
-				place := fmt.Sprintf("%s:%d", strings.TrimPrefix(filepath.ToSlash(name), "internal/"), line)
-				rows = append(rows, row{place, pattern, i == len(table.Elts)-1})
+	for _, table := range tables {
+		for i, row := range table {
+			matchesUnknown := row.Regexp().MatchString("it has gone wrong in other words")
+			if row.Regexp().String() == "" || matchesUnknown && i < len(table)-1 {
+				t.Errorf("the row %s matches everything", row.Name)
 			}
 		}
 	}
-	if len(rows) < 100 {
-		t.Fatal("the tables have only these rows:", rows)
-	}
-	return rows
 }
 
 // message is a line of testdata/messages.txt: a case in which one message replaces another.

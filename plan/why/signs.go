@@ -13,9 +13,9 @@ import (
 
 // signsOf returns one sign of each kind that the objects show. Its Times counts the objects.
 func signsOf(cluster *subject.Cluster, related ...plan.Object) (all []*finding.Finding) {
-	for _, r := range signRules {
+	for i, findSign := range signRules.rules {
 		for _, obj := range related {
-			sign := r.run(object{obj, cluster}).At(obj)
+			sign := findSign(object{obj, cluster}).At(obj)
 			if sign == nil {
 				continue
 			}
@@ -26,7 +26,7 @@ func signsOf(cluster *subject.Cluster, related ...plan.Object) (all []*finding.F
 				all[at].Times++
 				continue
 			}
-			sign.Times, sign.Rules = 1, append(sign.Rules, r.name)
+			sign.Times, sign.Rules = 1, append(sign.Rules, signRules.names[i])
 			all = append(all, sign)
 		}
 	}

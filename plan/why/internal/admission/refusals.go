@@ -25,8 +25,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// refusals are the reasons why the API server does not create a pod.
-var refusals = []subject.Row{
+// Refusals are the reasons why the API server does not create a pod.
+var Refusals = subject.Table("Refusals",
 	subject.On(reasons.QuotaExceeded, `exceeded quota: ([^,]+), requested: (.+), used: (.+), limited: (.+)`,
 		func(p subject.Pod, match []string) finding.Finding {
 			look := fix.Look(p.Namespace, "describe resourcequota %s", match[1])
@@ -270,7 +270,7 @@ var refusals = []subject.Row{
 			Fixes: p.Correct(""),
 		}
 	}),
-}
+)
 
 // refusedKind returns what a refusal that begins with a resource is about.
 func refusedKind(resource string) string {
@@ -314,13 +314,13 @@ func Refused(cluster *subject.Cluster, workload plan.Object) *finding.Finding {
 	p := missingPod(cluster, workload)
 	var found *finding.Finding
 	if message != "" {
-		found = subject.Recognize(refusals, p, message)
+		found = subject.Recognize(Refusals, p, message)
 	}
 	if found != nil && found.Reason != reasons.FailedCreate || !createsPod(cluster, workload) {
 		return found.As("FailedCreate")
 	}
 	if err := admissionError(p); err != nil {
-		found = subject.Recognize(refusals, p, err.Error())
+		found = subject.Recognize(Refusals, p, err.Error())
 		found.Detail = "the API server would answer" + words.Saying(err.Error())
 		found.Transient = found.Transient ||
 			message == "" && cluster.Since(workload.GetCreationTimestamp().Time) < pods.Patience

@@ -45,7 +45,7 @@ func whyStopped(p subject.Pod) *finding.Finding {
 	case isBackingOff(status):
 		return whyBackingOff(p)
 	case waiting != nil && waiting.Message != "":
-		return subject.Recognize(starts, p, waiting.Message).As(waiting.Reason)
+		return subject.Recognize(Starts, p, waiting.Message).As(waiting.Reason)
 	}
 	return nil
 }

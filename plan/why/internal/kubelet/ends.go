@@ -21,9 +21,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// ends are the reasons why a node has ended a pod. The message begins with the reason in the status
+// Ends are the reasons why a node has ended a pod. The message begins with the reason in the status
 // of the pod.
-var ends = []subject.Row{
+var Ends = subject.Table("Ends",
 	subject.On(reasons.Evicted,
 		`^Evicted: The node was low on resource: ([^.]+)\.(?:.*(Container \S+ was using [^,]+))?`,
 		func(p subject.Pod, match []string) finding.Finding {
@@ -140,7 +140,7 @@ var ends = []subject.Row{
 			Fixes:    p.Describe(),
 		}
 	}),
-}
+)
 
 // WhyFailed says how a pod has failed.
 func WhyFailed(p subject.Pod) *finding.Finding {
@@ -194,7 +194,7 @@ func howFailed(p subject.Pod) *finding.Finding {
 			return found
 		}
 	}
-	found := subject.Recognize(ends, p, strings.TrimPrefix(p.Status.Reason+": "+p.Status.Message, ": "))
+	found := subject.Recognize(Ends, p, strings.TrimPrefix(p.Status.Reason+": "+p.Status.Message, ": "))
 	failed := 0
 	for _, other := range objects.List[*corev1.Pod](p.Cluster, p.Namespace) {
 		if objects.ControllerOf(other) == objects.ControllerOf(p.Pod) && other.Status.Phase == corev1.PodFailed &&

@@ -153,7 +153,7 @@ func QuoteLog(found *finding.Finding) {
 
 func whyEnded(p subject.Pod, crash *corev1.ContainerStateTerminated, times int32) *finding.Finding {
 	if crash.Reason == "StartError" || crash.Reason == "ContainerCannotRun" {
-		return subject.Recognize(starts, p, cmp.Or(words.WithoutNoise(crash.Message), crash.Reason))
+		return subject.Recognize(Starts, p, cmp.Or(words.WithoutNoise(crash.Message), crash.Reason))
 	}
 	if event := p.EventOfContainer("FailedPostStartHook", ""); event != nil && p.Container.Lifecycle != nil &&
 		crash.Reason != "OOMKilled" {
@@ -183,7 +183,7 @@ func whyEnded(p subject.Pod, crash *corev1.ContainerStateTerminated, times int32
 	}
 
 	if last := words.LastWords(crash.Message); neverRan.MatchString(last) {
-		return subject.Recognize(starts, p, last)
+		return subject.Recognize(Starts, p, last)
 	}
 	if found := whyOtherProcessor(p, crash); found != nil && words.Complaint(crash.Message) == "" {
 		return found

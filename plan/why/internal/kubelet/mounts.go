@@ -23,9 +23,9 @@ import (
 // attacher finds the volume driver that has not attached a volume in time.
 var attacher = regexp.MustCompile(`timed out waiting for external-attacher of (\S+)`)
 
-// mounts are the reasons why a pod on a node has no volumes or no network, so none of its
+// Mounts are the reasons why a pod on a node has no volumes or no network, so none of its
 // containers can start.
-var mounts = []subject.Row{
+var Mounts = subject.Table("Mounts",
 	subject.Soon(reasons.ControllerUnavailable, `configmap "(kube-root-ca\.crt)" not found`,
 		subject.Say("kube-controller-manager has not published ConfigMap {1}, which every pod needs",
 			subject.Always(fix.CheckControllerManager()))),
@@ -206,7 +206,7 @@ var mounts = []subject.Row{
 			Fixes: fix.PodsThere(p.Spec.NodeName).With("check whether other pods start on this node"),
 		}
 	}),
-}
+)
 
 // WhyNoSandbox says why a pod has no volumes or no network yet. A kubelet says so in an event, and
 // a simulated one in a condition.
@@ -228,7 +228,7 @@ func WhyNoSandbox(p subject.Pod) *finding.Finding {
 		found = cmp.Or(storage.WhyAttachedElsewhere(p), storage.WhyMountsUnbound(p))
 	}
 	if found == nil && message != "" {
-		found = subject.Recognize(mounts, p, message)
+		found = subject.Recognize(Mounts, p, message)
 	}
 	if found != nil {
 		found.Detail = cmp.Or(found.Detail, words.Reported(message))

@@ -24,9 +24,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// probes are the reasons why a probe fails. What they say follows "the readiness probe of container
+// Probes are the reasons why a probe fails. What they say follows "the readiness probe of container
 // web fails: ". The kind of the probe gives the reason.
-var probes = []subject.Row{
+var Probes = subject.Table("Probes",
 	subject.Lasting("", `exec: "([^"]+)":.*(?:no such file or directory|not found in \$PATH)`,
 		subject.Say("the image has no executable {1}", subject.Correct("change the probe to httpGet or tcpSocket"))),
 	subject.Lasting("", `server gave HTTP response to HTTPS client`,
@@ -55,7 +55,7 @@ var probes = []subject.Row{
 	subject.On("", `probe (?:failed|errored)[^:]*: (.+)`, func(_ subject.Pod, match []string) finding.Finding {
 		return finding.Finding{Cause: words.Quoted(words.Brief(match[1])), IsQuote: true}
 	}),
-}
+)
 
 var probeReasons = map[string]reasons.Reason{
 	"liveness": reasons.LivenessProbeFailed, "readiness": reasons.ReadinessProbeFailed, "startup": reasons.StartupProbeFailed,
@@ -175,7 +175,7 @@ func whyProbe(p subject.Pod, kind string, restarts int32, detail string) (found 
 		event = anyProbeFailure(p, kind)
 	}
 	if event != nil {
-		found = cmp.Or(subject.Recognize(probes, p, event.Message), found)
+		found = cmp.Or(subject.Recognize(Probes, p, event.Message), found)
 	}
 	aside := ""
 	isUnanswered := event != nil && len(found.Fixes) == 0 && !IsAnswer.MatchString(event.Message)

@@ -19,9 +19,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// pulls are the reasons why a node has no image for a container. The problems of the node and of
+// Pulls are the reasons why a node has no image for a container. The problems of the node and of
 // the registry come first: the image is wrong only if the registry says so.
-var pulls = []subject.Row{
+var Pulls = subject.Table("Pulls",
 	subject.On(reasons.InvalidImageName, `couldn't parse image|InvalidImageName`,
 		func(p subject.Pod, _ []string) finding.Finding {
 			return finding.Finding{
@@ -147,7 +147,7 @@ var pulls = []subject.Row{
 		subject.Say("{node} cannot pull the image: its media type {1}", askOtherNodes, subject.Undo)),
 	subject.Soon(reasons.ImagePullBackOff, `(?:.* (?:image|reference) "[^"]+": )?(.+)`,
 		subject.Say("{node} cannot pull the image{brief 1}", askOtherNodes, subject.Undo)),
-}
+)
 
 // missingSecrets finds the first name in "Unable to retrieve some image pull secrets (a, b)".
 var missingSecrets = regexp.MustCompile(`\(([^,)]+)`)
@@ -204,7 +204,7 @@ func whyNoImage(p subject.Pod, waiting *corev1.ContainerStateWaiting) *finding.F
 	if event != nil && !slices.ContainsFunc(pods.Containers(&p.Spec), isOfOther) {
 		message = event.Message
 	}
-	found := subject.Recognize(pulls, p, message).As(waiting.Reason)
+	found := subject.Recognize(Pulls, p, message).As(waiting.Reason)
 	if node := p.Node(); node != nil && p.Container.ImagePullPolicy == corev1.PullAlways &&
 		hasImage(node, p.Container.Image) {
 		found.Add("node %s has a copy of the image, but imagePullPolicy is Always", node.Name)

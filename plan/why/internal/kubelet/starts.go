@@ -12,9 +12,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// starts are the reasons why the kubelet cannot start a container that has its image. Such a
+// Starts are the reasons why the kubelet cannot start a container that has its image. Such a
 // container has no log.
-var starts = []subject.Row{
+var Starts = subject.Table("Starts",
 	subject.Soon(reasons.SecretNotFound, `^(configmap|secret) "([^"]+)" not found`, missingSource),
 	subject.Soon(reasons.KeyNotFound, `couldn't find key (\S+) in (ConfigMap|Secret) [^/]+/(\S+)`,
 		func(p subject.Pod, match []string) finding.Finding {
@@ -118,7 +118,7 @@ var starts = []subject.Row{
 		}
 		return found
 	}),
-}
+)
 
 // aboutSpec finds the errors of a container runtime that come from the pod, not from the node.
 var aboutSpec = regexp.MustCompile(`(?i)invalid (?:volume|mount|spec|env)|duplicate mount|error mounting|mount source path|unknown capability|must be`)

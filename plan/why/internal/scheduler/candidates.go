@@ -100,7 +100,7 @@ func whyNoNode(p subject.Pod, message string) *finding.Finding {
 	case len(said) > 0:
 		found = pending.fromMessage(said, all)
 	default:
-		return subject.Recognize(unplaced, p, message)
+		return subject.Recognize(Unplaced, p, message)
 	}
 	found.Detail = cmp.Or(found.Detail, words.Reported(message))
 	if found.Reason != reasons.PodTerminating {

@@ -108,8 +108,8 @@ func readObstacles(message string) (found []obstacle, total int) {
 	return found, total
 }
 
-// unplaced are the messages of the scheduler that count no nodes.
-var unplaced = []subject.Row{
+// Unplaced are the messages of the scheduler that count no nodes.
+var Unplaced = subject.Table("Unplaced",
 	subject.Soon(reasons.NodeNotFound, `^no nodes available to schedule pods`,
 		subject.Say("the cluster has no node", subject.LookAround("get nodes", "add a node"))),
 	subject.Soon(reasons.ReferenceNotFound,
@@ -134,4 +134,4 @@ var unplaced = []subject.Row{
 		}),
 	subject.Soon(reasons.FailedScheduling, `^(?:.*nodes are available: )?(.*?)(?:\. preemption: .*)?$`,
 		subject.Say("no node can run the pod{quote 1}", subject.Look("describe pod {pod}", ""))),
-}
+)

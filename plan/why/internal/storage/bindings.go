@@ -21,9 +21,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
-// bindings are the reasons why a claim has no volume, as its events tell. The first word of the
+// Bindings are the reasons why a claim has no volume, as its events tell. The first word of the
 // message is the name of the claim.
-var bindings = []subject.Row{
+var Bindings = subject.Table("Bindings",
 	subject.Soon(reasons.StorageClassNotFound, `^(\S+) .*no storage class is set`,
 		func(p subject.Pod, match []string) finding.Finding {
 			if claim := p.Claim(match[1]); claim != nil &&
@@ -114,7 +114,7 @@ var bindings = []subject.Row{
 			Fixes: classOf(p, match[1]),
 		}
 	}),
-}
+)
 
 // className returns the StorageClass that a claim names. It is empty if nobody knows.
 func className(p subject.Pod, claim string) string {
@@ -155,7 +155,7 @@ func WhyNotBound(p subject.Pod, claim *corev1.PersistentVolumeClaim) *finding.Fi
 		found = noClass
 	}
 	if found == nil {
-		found = subject.Recognize(bindings, p, claim.Name+" "+said)
+		found = subject.Recognize(Bindings, p, claim.Name+" "+said)
 	} else {
 		found.Transient = p.IsYoung() // the volume or the class may be the next object that is applied
 	}

@@ -3,9 +3,7 @@ package subject
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"regexp"
-	"runtime"
 	"slices"
 	"sync"
 
@@ -27,19 +25,20 @@ var faultsOfNodes = []reasons.Reason{
 //
 // The last entry of a table takes the innermost cause from any message, so most new messages need
 // no entry: correct words.Brief if it finds the wrong words. A cause needs an entry if its way out
-// is special, or if its words mislead. Add it to the table of whoever reports it, which stands in
-// the file of its name: unplaced (the scheduler), refusals (the API server), bindings (the
-// volumes), pulls, starts, mounts, probes and ends (the kubelet). Then add a line to
-// testdata/messages.txt. A cause that the objects show needs no entry: compute it.
+// is special, or if its words mislead. Add it to the table of whoever reports it: scheduler.Unplaced,
+// admission.Refusals, storage.Bindings, or Pulls, Starts, Mounts, Probes and Ends of package kubelet.
+// Then add a line to testdata/messages.txt. A cause that the objects show needs no entry: compute it.
 type Row struct {
-	reason  reasons.Reason        // unless explain gives another
-	pattern func() *regexp.Regexp // compiled when it is first needed: most programs need none
+	Name   string                // the table and the pattern. A finding records it for tests.
+	Regexp func() *regexp.Regexp // compiled when it is first needed: most programs need none
+
+	reason  reasons.Reason // unless explain gives another
+	pattern string
 	explain Explanation
 	// transient says that the cause may be gone soon, so it is no problem of a pod that has just
 	// been created.
 	transient bool
-	permanent bool   // see finding.Finding
-	place     string // the file and the line of the row
+	permanent bool // see finding.Finding
 }
 
 // An Explanation gets the message that the pattern of its row has matched, and the groups.
@@ -47,33 +46,35 @@ type Explanation func(p Pod, match []string) finding.Finding
 
 // On is a row for a cause that needs a person.
 func On(reason reasons.Reason, pattern string, explain Explanation) Row {
-	return newRow(pattern, Row{reason: reason, explain: explain})
+	return Row{reason: reason, pattern: pattern, explain: explain}
 }
 
 // Soon is for a cause that may pass by itself.
 func Soon(reason reasons.Reason, pattern string, explain Explanation) Row {
-	return newRow(pattern, Row{reason: reason, explain: explain, transient: true})
+	return Row{reason: reason, pattern: pattern, explain: explain, transient: true}
 }
 
 // Lasting is for a cause that cannot pass by itself, so that a new pod is stuck at once.
 func Lasting(reason reasons.Reason, pattern string, explain Explanation) Row {
-	return newRow(pattern, Row{reason: reason, explain: explain, permanent: true})
+	return Row{reason: reason, pattern: pattern, explain: explain, permanent: true}
 }
 
-func newRow(pattern string, row Row) Row {
-	_, file, line, _ := runtime.Caller(2)
-	row.pattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
-	row.place = fmt.Sprintf("%s/%s:%d", path.Base(path.Dir(file)), path.Base(file), line)
-	return row
+// Table returns the rows of a table, and names them after it.
+func Table(name string, rows ...Row) []Row {
+	for i, row := range rows {
+		rows[i].Name = fmt.Sprintf("%s[%#q]", name, row.pattern)
+		rows[i].Regexp = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(row.pattern) })
+	}
+	return rows
 }
 
 // Recognize returns what a table knows about a message. It returns nil if no entry matches.
 func Recognize(table []Row, p Pod, message string) *finding.Finding {
 	message = text.OneLine(message)
 	for _, c := range table {
-		if match := c.pattern().FindStringSubmatch(message); match != nil {
+		if match := c.Regexp().FindStringSubmatch(message); match != nil {
 			found := c.explain(p, match)
-			found.Rules = append(found.Rules, c.place)
+			found.Rules = append(found.Rules, c.Name)
 			found.Permanent = found.Permanent || c.permanent
 			found.Transient = found.Transient || c.transient && p.IsYoung() && !found.Permanent
 			found.Detail = cmp.Or(found.Detail, words.Reported(message))
