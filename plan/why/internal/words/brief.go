@@ -50,7 +50,7 @@ func Brief(message string) string {
 	if match := unreachable.FindStringSubmatch(message); match != nil {
 		message = match[1]
 	}
-	parts := strings.Split(WithoutNoise(message), ": ")
+	parts := layersOf(WithoutNoise(message))
 	said := parts[len(parts)-1]
 	for _, outer := range slices.Backward(parts[:len(parts)-1]) {
 		if !needsMore.MatchString(said) && !isCode.MatchString(outer) && len(outer)+len(said) > briefEnough {
@@ -73,6 +73,19 @@ func Brief(message string) string {
 	said = ownName.ReplaceAllString(said, "$1$2")
 	return unpaired(deepPath.ReplaceAllStringFunc(said, shorten))
 }
+
+// layersOf splits a message at its colons. What stands in brackets belongs to the words before them.
+func layersOf(message string) (layers []string) {
+	start := 0
+	for _, at := range colonOrBrackets.FindAllStringIndex(message, -1) {
+		if message[at[0]] == ':' {
+			layers, start = append(layers, message[start:at[0]]), at[1]
+		}
+	}
+	return append(layers, message[start:])
+}
+
+var colonOrBrackets = regexp.MustCompile(`: |\((?:[^()]|\([^()]*\))*\)|\[[^\[\]]*\]|\{[^{}]*\}`)
 
 // prose finds two words in a row.
 var prose = regexp.MustCompile(`(?:^|[\s"'(])\pL+(?:/\pL+)? \pL+`)

@@ -5,6 +5,14 @@ import "testing"
 func TestBrief(t *testing.T) {
 	for _, test := range []struct{ message, want string }{
 		{
+			message: `applying limits: the memory ceiling is too low (ceiling bytes: 6291456, bytes held right now: 7602176)`,
+			want:    `the memory ceiling is too low (ceiling bytes: 6291456, bytes held right now: 7602176)`,
+		},
+		{
+			message: `creating the disk: the pool is too small [required size: 20 GiB, size that is still free: 3 GiB]`,
+			want:    `the pool is too small [required size: 20 GiB, size that is still free: 3 GiB]`,
+		},
+		{
 			`failed to write /data/x: input/output error`,
 			`failed to write /data/x: input/output error`,
 		},
