@@ -112,7 +112,41 @@ func evidenceCases() map[string]evidenceCase {
 	const zoneA, zoneB = "topology.kubernetes.io/zone: a", "topology.kubernetes.io/zone: b"
 	const ingress = `{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web, namespace: shop},
   spec: {defaultBackend: {service: {name: db, port: {number: 1}}}}}`
+	cronJob := func(generation int, succeeded float64) string {
+		return fmt.Sprintf(`{apiVersion: batch/v1, kind: CronJob,
+  metadata: {name: web, namespace: shop, uid: web, generation: %d, creationTimestamp: %q},
+  spec: {schedule: '*/5 * * * *', concurrencyPolicy: Replace,
+    jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: a}]}}}}},
+  status: {active: [{name: web-1, uid: web-1}], lastScheduleTime: %[3]q, lastSuccessfulTime: %[4]q}}
+---
+{apiVersion: batch/v1, kind: Job, metadata: {name: web-1, namespace: shop, uid: web-1, creationTimestamp: %[3]q,
+    ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: web, uid: web, controller: true}]},
+  spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: a}]}}}}`,
+			generation, minutesAgo(600), minutesAgo(0), minutesAgo(succeeded))
+	}
+	pinned := strings.Replace(podYAML("web-aaaaa", "n1", 30,
+		`phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]`), "nodeName: n1",
+		`nodeSelector: {pool: blue}, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+    {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [n2]}]}]}}}`, 1)
+	const bluePool = `{apiVersion: v1, kind: Namespace, metadata: {name: shop, annotations: {openshift.io/node-selector: pool=blue}}}`
 	return map[string]evidenceCase{
+		"the last run has succeeded":          {objects: []string{cronJob(1, 4)}, says: "^Done"},
+		"one run is lost":                     {objects: []string{cronJob(1, 9)}, says: "^On its way.*no run has succeeded for 9m"},
+		"many runs are lost":                  {objects: []string{cronJob(1, 59)}, says: "(?s)^Stuck.*Replace"},
+		"the CronJob may have been suspended": {objects: []string{cronJob(3, 59)}, says: "^On its way"},
+		"events show that it was not": {
+			objects: []string{cronJob(3, 59), eventYAML("CronJob/web", "Normal SuccessfulDelete", "Deleted job", 9, 45, 0)},
+			says:    "^Stuck",
+		},
+		"a pod for one node": {
+			objects: []string{pinned, nodeYAML("n1", "pool: blue", ""), nodeYAML("n2", "", ""), bluePool},
+			says:    "(?s)only on node n2.*amespace shop adds", never: "no node has",
+		},
+		"siblings that are too young to crash": {
+			objects: []string{three, crashes,
+				podYAML("web-bbbbb", "n2", 0.3, readyFor(0.3, "")), podYAML("web-ccccc", "n3", 0.3, readyFor(0.3, ""))},
+			says: "^Stuck", never: "only on node",
+		},
 		"a gate before the scheduler has looked": {
 			objects: []string{strings.Replace(podYAML("web-aaaaa", "n1", 30, ""), "nodeName: n1", "schedulingGates: [{name: quota}]", 1)},
 			says:    "gate quota",
@@ -263,7 +297,11 @@ func evidenceCases() map[string]evidenceCase {
 			objects: []string{one, podYAML("web-aaaaa", "n1", 5, readyFor(0.1, killedForMemory))},
 			says:    "^Stuck: OOMKilled",
 		},
-		"ready after a few crashes":     {objects: []string{one, podYAML("web-aaaaa", "n1", 5, readyFor(0.1, lastRun(1, 1)))}, says: "^Done"},
+		"ready after a few crashes": {
+			objects: []string{one, podYAML("web-aaaaa", "n1", 5, readyFor(0.1, lastRun(1, 1)))},
+			says:    "(?s)^On its way.*too short to show a recovery",
+		},
+		"it has outlived them":          {objects: []string{one, podYAML("web-aaaaa", "n1", 9, readyFor(3, lastRun(1, 4)))}, says: "^Done"},
 		"a harmless line is not quoted": {objects: []string{one, crashes}, log: "INFO loading", says: "code 1", never: "loading"},
 		"a long complaint keeps its cause": {
 			objects: []string{one, crashes},

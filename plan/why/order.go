@@ -62,6 +62,7 @@ var (
 		controllers.WhyPodsRefused,
 		controllers.WhyPodsAreReplaced,
 		controllers.ExplainSteering,
+		controllers.WhyRunsKeepFailing,
 		controllers.WhyPodsFail,
 		controllers.WhyPersonNeeded,
 		forWorkloadKind(controllers.WhyNotObserved),

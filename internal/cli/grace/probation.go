@@ -72,7 +72,7 @@ func (p *Probation) Observe(cluster *snapshot.Cluster, workload plan.Object) (be
 // neededRun returns how long a container has to run. After a crash, it has to outlive its last run.
 func neededRun(pod *corev1.Pod, c corev1.ContainerStatus) (needed time.Duration, hasCrashed bool) {
 	if last := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); last != nil {
-		return firstRun + max(0, min(objects.RunTime(last), longestRun)), true
+		return pods.RunToOutlive(last, firstRun, firstRun+longestRun), true
 	}
 	if pods.Container(pod, c.Name).ReadinessProbe == nil {
 		return firstRun, false

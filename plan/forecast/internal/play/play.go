@@ -196,6 +196,8 @@ func (s *scene) explain(m *member, stored plan.Object, last *snapshot.Cluster) w
 	answer := s.why(last, m.Ref)
 	switch {
 	case answer.State == why.Done:
+	case answer.State == why.OnItsWay && !m.HasNewPods && isRolledOut(last.Find(m.Ref)):
+		return DoneOnPurpose(m.Ref, "the workload is rolled out") // a recent crash is no effect of the change
 	case isWherePolicySays(s.Options.Kinds, last, m.Ref):
 		return DoneOnPurpose(m.Ref, "the workload is rolled out as far as its policy allows")
 	case waitsForDeletion(last.Find(m.Ref)):
@@ -214,6 +216,11 @@ func (s *scene) why(cluster *snapshot.Cluster, workload plan.Ref) why.Answer {
 
 func DoneOnPurpose(workload plan.Ref, summary string) why.Answer {
 	return why.Answer{State: why.Done, Workload: workload, Summary: summary}
+}
+
+func isRolledOut(workload plan.Object) bool {
+	status := workloads.Status(workload)
+	return status.Done && status.Err == nil
 }
 
 // waitsForDeletion reports whether all pods of a workload are available, and its update strategy

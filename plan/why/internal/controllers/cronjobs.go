@@ -30,9 +30,7 @@ func lastJob(cluster *subject.Cluster, cj *batchv1.CronJob) *batchv1.Job {
 }
 
 func newestJob(cluster *subject.Cluster, cj *batchv1.CronJob, counts func(*batchv1.Job) bool) *batchv1.Job {
-	return objects.Newest(generic.Filter(objects.List[*batchv1.Job](cluster, cj.Namespace), func(job *batchv1.Job) bool {
-		return objects.ControllerOf(job) == cj.UID && counts(job)
-	}))
+	return objects.Newest(generic.Filter(objects.OfType[*batchv1.Job](cluster.Owned()[cj.UID]), counts))
 }
 
 // hasUnknownRun reports whether the active Job of a CronJob has pods that were not saved.
@@ -73,23 +71,6 @@ func WhyRunFailed(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Findin
 	found.Lead("the last run has failed")
 	found.Minor = found.Minor && objects.WorkloadOf(cj).IsSuspended // otherwise the next run may fail, too
 	return found.At(job)
-}
-
-// WhyRunBeforeFailed says why the run before the active one has failed. The active one may work.
-func WhyRunBeforeFailed(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding {
-	if len(cj.Status.Active) == 0 {
-		return nil
-	}
-	before := newestJob(cluster, cj, objects.HasEnded)
-	if before == nil {
-		return nil
-	}
-	found := WhyJobFailed(cluster, before)
-	if found != nil {
-		found.Lead("a run is active, but the previous run has failed")
-		found.Transient, found.State = true, ""
-	}
-	return found
 }
 
 // A run hangs if it takes hangsAfter, and hangFactor times as long as the last successful run. The
@@ -257,28 +238,32 @@ func keepsOldTemplate(cluster *subject.Cluster, workload plan.Object, pod *corev
 	found.Fixes = p.EditTemplate()
 }
 
+// nextRunAfter returns the time for which the planner waits at some moment. It may be zero.
+func nextRunAfter(cluster *subject.Cluster, cj *batchv1.CronJob, moment time.Time) time.Time {
+	result, _ := subject.PlanAt(cluster, cj, moment) // an invalid CronJob has no actions
+	for _, a := range result.Actions {
+		if wait, ok := a.(plan.Wait); ok && wait.For == plan.WaitSchedule {
+			return wait.Until
+		}
+	}
+	return time.Time{}
+}
+
 // nextRun continues a sentence with the time of the next run.
 func nextRun(cluster *subject.Cluster, cj *batchv1.CronJob) string {
-	result, err := subject.PlanAt(cluster, cj, cluster.Now())
-	if err != nil {
+	at := nextRunAfter(cluster, cj, cluster.Now())
+	if at.IsZero() {
 		return ""
 	}
-	for _, a := range result.Actions {
-		wait, ok := a.(plan.Wait)
-		if !ok || wait.For != plan.WaitSchedule || wait.Until.IsZero() {
-			continue
+	next := "the next run is at " + at.UTC().Format("2006-01-02 15:04 UTC")
+	if name := generic.Deref(cj.Spec.TimeZone, ""); name != "" {
+		if zone, err := time.LoadLocation(name); err == nil {
+			next += at.In(zone).Format(" (15:04 in ") + name + ")"
 		}
-		next := "the next run is at " + wait.Until.UTC().Format("2006-01-02 15:04 UTC")
-		if name := generic.Deref(cj.Spec.TimeZone, ""); name != "" {
-			if zone, err := time.LoadLocation(name); err == nil {
-				next += wait.Until.In(zone).Format(" (15:04 in ") + name + ")"
-			}
-		} else if fields := strings.Fields(cj.Spec.Schedule); cj.Status.LastScheduleTime == nil && len(fields) == 5 &&
-			fields[1] != "*" {
-			next = words.Sentences(next,
-				"spec.timeZone is not set, so the schedule uses the time zone of kube-controller-manager, which is usually UTC")
-		}
-		return next
+	} else if fields := strings.Fields(cj.Spec.Schedule); cj.Status.LastScheduleTime == nil && len(fields) == 5 &&
+		fields[1] != "*" {
+		next = words.Sentences(next,
+			"spec.timeZone is not set, so the schedule uses the time zone of kube-controller-manager, which is usually UTC")
 	}
-	return ""
+	return next
 }

@@ -9,10 +9,12 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
@@ -76,6 +78,22 @@ func WhyJobFailed(cluster *subject.Cluster, job *batchv1.Job) *finding.Finding {
 	}
 	found.Minor = isOld
 	return &found
+}
+
+// addRetry says that a later pod of a Job is running in place of a failed one. It may succeed, unless
+// many pods have failed and none has succeeded.
+func addRetry(cluster *subject.Cluster, failed *corev1.Pod, found *finding.Finding) {
+	const manyFailures = 3
+	owner := generic.Deref(metav1.GetControllerOfNoCopy(failed), metav1.OwnerReference{})
+	job, isOfJob := cluster.Get(objects.OwnerRef(owner, failed.Namespace)).(*batchv1.Job)
+	if !isOfJob || failed.Status.Phase != corev1.PodFailed {
+		return
+	}
+	retry := objects.Newest(generic.Filter(cluster.PodsOf(job), pods.IsReady))
+	if retry != nil && failed.CreationTimestamp.Before(&retry.CreationTimestamp) {
+		found.Add("the Job tries again with pod %s", retry.Name)
+		found.Transient = found.Transient || job.Status.Failed < manyFailures || job.Status.Succeeded > 0
+	}
 }
 
 // WhyQueued says that a Job waits for Kueue. Kueue suspends the Jobs of its queues again if

@@ -60,7 +60,8 @@ func mainCause(cluster *subject.Cluster, workload plan.Object, waits []plan.Wait
 		return nil, nil
 	}
 	most := slices.MaxFunc(causes, func(a, b podCause) int {
-		return cmp.Or(pods.FalseFirst(b.Vague, a.Vague), cmp.Compare(count[a.Reason], count[b.Reason]))
+		return cmp.Or(pods.FalseFirst(b.Vague, a.Vague), cmp.Compare(count[a.Reason], count[b.Reason]),
+			pods.FalseFirst(b.Transient, a.Transient))
 	})
 	return most.pod, most.Finding
 }
@@ -92,7 +93,7 @@ func isFixedByDeletion(p subject.Pod, found *finding.Finding) bool {
 	const revision = appsv1.ControllerRevisionHashLabelKey
 	worksElsewhere := func(other *corev1.Pod) bool {
 		return objects.ControllerOf(other) == p.Workload.GetUID() && other.Labels[revision] == p.Labels[revision] &&
-			pods.IsReady(other)
+			subject.WorksUnlike(other, p)
 	}
 	return found != nil && !found.Transient && nodes.WhyNodeUnreachable(p) == nil && !waitsAgain(p) &&
 		!slices.ContainsFunc(objects.List[*corev1.Pod](p.Cluster, p.Namespace), worksElsewhere)

@@ -49,16 +49,23 @@ func ExplainPartly(cluster *subject.Cluster, workload plan.Object) *finding.Find
 		}
 		known = append(known, pod)
 	}
+	var passing *finding.Finding
 	for _, pod := range objects.OfType[*corev1.Pod](known) {
 		if status.Done && pods.IsFinished(pod) { // others have taken its place
 			continue
 		}
 		p := cluster.PodOf(workload, pod)
-		if found := p.Diagnose(); found != nil && !found.Transient && !found.Vague {
+		if found := p.Diagnose(); contradictsStatus(found) && !found.Vague {
 			p.AddHints(found)
 			found.State = gap
-			return found.At(pod)
+			if !found.Transient {
+				return found.At(pod)
+			}
+			passing = found.At(pod)
 		}
+	}
+	if passing != nil && status.Done {
+		return passing
 	}
 	ref := plan.RefTo(workload)
 	found := &finding.Finding{
@@ -79,6 +86,12 @@ func ExplainPartly(cluster *subject.Cluster, workload plan.Object) *finding.Find
 	return found
 }
 
+// contradictsStatus reports whether the finding about a pod counts more than the status of its
+// workload. That status takes a pod between two crashes for available.
+func contradictsStatus(found *finding.Finding) bool {
+	return found != nil && (!found.Transient || found.Ended != nil)
+}
+
 // BelieveStatus answers for a DaemonSet if the input has no nodes. Then only its controller knows
 // on which nodes its pods should run, so the plan says nothing. The pods still do.
 func BelieveStatus(w Workload) *finding.Finding {
@@ -92,7 +105,7 @@ func BelieveStatus(w Workload) *finding.Finding {
 		return ExplainPartly(w.Cluster, w.Object)
 	}
 	w.Waits = nil
-	if found := WhyPodsFail(w); found != nil && !found.Transient {
+	if found := WhyPodsFail(w); contradictsStatus(found) {
 		return found
 	}
 	return IsRolledOut(w)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
@@ -143,11 +144,11 @@ func whyNotDeletedYet(cluster *subject.Cluster, app statefulset.Application, pod
 	var changed time.Time
 	for _, member := range app.StatefulSets {
 		last, _ := Workload{Object: member, Cluster: cluster}.lastStep()
-		changed = subject.Latest(changed, last.Add(objects.MinReady(member)))
+		changed = pods.Latest(changed, last.Add(objects.MinReady(member)))
 		// Only these entries show when an annotation or a label was changed.
 		for _, obj := range append(slices.Clip(cluster.Below(member)), member) {
 			for _, entry := range obj.GetManagedFields() {
-				changed = subject.Latest(changed, generic.Deref(entry.Time, metav1.Time{}).Time)
+				changed = pods.Latest(changed, generic.Deref(entry.Time, metav1.Time{}).Time)
 			}
 		}
 	}

@@ -55,13 +55,11 @@ func awaited(cluster *subject.Cluster, wait plan.Wait, workload plan.Object, chi
 			children = cluster.Below(current)
 		}
 	case *batchv1.CronJob:
-		job := lastJob(cluster, workload)
-		if job == nil || objects.HasEnded(job) {
-			return nil
-		}
-		result, _ := subject.PlanAt(cluster, job, cluster.Now())
-		for _, wait := range obstacles(result.Result) {
-			found = append(found, awaited(cluster, wait, job, cluster.Below(job))...)
+		for _, job := range activeRuns(cluster, workload) {
+			result, _ := subject.PlanAt(cluster, job, cluster.Now())
+			for _, wait := range obstacles(result.Result) {
+				found = append(found, awaited(cluster, wait, job, cluster.Below(job))...)
+			}
 		}
 		return found
 	}
@@ -79,8 +77,8 @@ func awaited(cluster *subject.Cluster, wait plan.Wait, workload plan.Object, chi
 	}
 	last := lastFailed(children)
 	hasWorkedSince := func(pod *corev1.Pod) bool {
-		return last.CreationTimestamp.Before(&pod.CreationTimestamp) &&
-			(pods.IsReady(pod) || pod.Status.Phase == corev1.PodSucceeded)
+		works := pods.IsReady(pod) && !(isJob && subject.MayFailAlike(pod, last, cluster.Now()))
+		return last.CreationTimestamp.Before(&pod.CreationTimestamp) && (works || pod.Status.Phase == corev1.PodSucceeded)
 	}
 	if last != nil && mayHaveFailed && !slices.ContainsFunc(all, hasWorkedSince) {
 		found = append(found, last)

@@ -112,6 +112,7 @@ func WhyPodsFail(w Workload) *finding.Finding {
 		return nil
 	}
 	w.Cluster.PodOf(w.Object, pod).AddHints(found)
+	addRetry(w.Cluster, pod, found)
 	keepsOldTemplate(w.Cluster, w.Object, pod, found)
 	usesUpBudget(w.Object, found)
 	waitsForOtherPod := len(w.Waits) > 0 && w.Waits[0].Object.Name != pod.Name
@@ -187,7 +188,7 @@ func (w Workload) lastStep() (last time.Time, isMoving bool) {
 			isMoving = isMoving || !pods.IsFinished(pod) && (isBusy || runsToEnd)
 		}
 	}
-	last = subject.Latest(times...)
+	last = pods.Latest(times...)
 	hasTimer := slices.ContainsFunc(w.Waits, func(wait plan.Wait) bool { return wait.Until.After(now) })
 	return last, isMoving || hasTimer || now.Sub(last) < subject.LongPull
 }

@@ -42,7 +42,7 @@ func CompareRevisions(p subject.Pod, found *finding.Finding) {
 	}
 	runs := func(revision workloads.Revision) bool {
 		return slices.ContainsFunc(p.Cluster.Evidence(p.Workload).Steady, func(pod *corev1.Pod) bool {
-			return pod != p.Pod && subject.IsOfRevision(pod, revision)
+			return subject.IsOfRevision(pod, revision) && subject.WorksUnlike(pod, p)
 		})
 	}
 	if runs(history[own]) {
@@ -183,10 +183,12 @@ func addNamespaceSelector(p subject.Pod, found *finding.Finding) bool {
 	if namespace == nil {
 		return false
 	}
+	target := nodematch.TargetNode(p.Pod) // a daemon pod has only its own node
+	nodes := generic.Filter(p.Nodes(), func(node *corev1.Node) bool { return target == "" || node.Name == target })
 	for _, key := range []string{"scheduler.alpha.kubernetes.io/node-selector", "openshift.io/node-selector"} {
 		selector, err := labels.Parse(namespace.GetAnnotations()[key])
 		matches := func(node *corev1.Node) bool { return selector.Matches(labels.Set(node.Labels)) }
-		if err != nil || selector.Empty() || slices.ContainsFunc(p.Nodes(), matches) {
+		if err != nil || selector.Empty() || slices.ContainsFunc(nodes, matches) {
 			continue
 		}
 		found.Add("namespace %s adds the selector %s", p.Namespace, selector)

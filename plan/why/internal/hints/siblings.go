@@ -36,6 +36,7 @@ func CompareSiblings(p subject.Pod, found *finding.Finding) {
 	}
 	evidence := p.Cluster.Evidence(p.Workload)
 	steady, failing := generic.Filter(evidence.Steady, isSibling), append(generic.Filter(evidence.Failing, isSibling), p.Pod)
+	steady = generic.Filter(steady, func(pod *corev1.Pod) bool { return subject.WorksUnlike(pod, p) })
 
 	digest := func(pod *corev1.Pod) string {
 		_, digest, _ := strings.Cut(objects.StatusOf(pod, p.Container.Name).ImageID, "@")

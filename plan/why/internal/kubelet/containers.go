@@ -28,8 +28,8 @@ func whyStopped(p subject.Pod) *finding.Finding {
 	status := p.ContainerStatus()
 	waiting, ended, crash := status.State.Waiting, status.State.Terminated, lastCrash(status, p.Now())
 	switch {
-	case status.Ready && (crash == nil || !isInCrashLoop(p, status) || HasRecovered(p, status)):
-		return nil
+	case status.Ready:
+		return whyBetweenCrashes(p, status)
 	case waiting != nil && aboutImage.MatchString(waiting.Reason):
 		return whyNoImage(p, waiting)
 	case ended != nil && ended.ExitCode == 0 &&
@@ -42,7 +42,9 @@ func whyStopped(p subject.Pod) *finding.Finding {
 		return nil
 	case crash != nil:
 		return WhyCrashing(p, crash, status.RestartCount).As(crashTerm(p, status, crash))
-	case isBackingOff(status):
+	case waiting != nil && strings.HasPrefix(waiting.Message, "MountVolume."): // a simulated kubelet has no event
+		return subject.Recognize(Mounts, p, waiting.Message).As("FailedMount")
+	case pods.IsBackingOff(status):
 		return whyBackingOff(p)
 	case waiting != nil && waiting.Message != "":
 		return subject.Recognize(Starts, p, waiting.Message).As(waiting.Reason)

@@ -32,7 +32,7 @@ func whyExited(p subject.Pod, crash *corev1.ContainerStateTerminated) *finding.F
 	found := &finding.Finding{Reason: reasons.CrashLoopBackOff, Fixes: previousLogs(p), Transient: p.IsYoung()}
 	describeNode := p.DescribeNode()
 	switch {
-	case isLost(crash):
+	case pods.IsLost(crash):
 		found.Reason, found.Fixes = reasons.ContainerRuntimeUnavailable, describeNode
 		found.Cause = fmt.Sprintf("%s has lost %s. The node or its container runtime was restarted",
 			p.TheNode(), p.Who())
@@ -68,9 +68,8 @@ var exitCodes = map[int32]string{
 	-1073741819: "0xC0000005: access violation",
 }
 
-// A container that has run for longStart has got over its start. After backoffReset its kubelet
-// forgets that it has failed before.
-const longStart, backoffReset = time.Minute, 10 * time.Minute
+// A container that has run for longStart has got over its start.
+const longStart = time.Minute
 
 // leastMemory is the lowest limit that is worth a try: the container runtime needs some, too.
 const leastMemory = 64 << 20
@@ -195,8 +194,8 @@ func whyEnded(p subject.Pod, crash *corev1.ContainerStateTerminated, times int32
 		found.Add("the program prints its help text, so the container probably lacks a command or args")
 	}
 	ran := objects.RunTime(crash)
-	hasWorked := ran > longStart && times <= 1 || ran > backoffReset && times < subject.ManyRestarts
-	hasWorked = hasWorked || isLost(crash) && !isBackingOff(p.ContainerStatus())
+	hasWorked := ran > longStart && times <= 1 || ran > pods.BackOffReset && times < subject.ManyRestarts
+	hasWorked = hasWorked || pods.IsLost(crash) && !pods.IsBackingOff(p.ContainerStatus())
 	if hasWorked && p.Spec.RestartPolicy != corev1.RestartPolicyNever { // it starts again
 		found.Transient = true
 	}
@@ -213,7 +212,7 @@ func whyOtherProcessor(p subject.Pod, crash *corev1.ContainerStateTerminated) *f
 	}
 	there := ""
 	for _, other := range objects.List[*corev1.Pod](p.Cluster, "") {
-		if !pods.IsReady(other) || pods.Container(other, p.Container.Name).Image != p.Container.Image {
+		if pods.Container(other, p.Container.Name).Image != p.Container.Image || !subject.WorksUnlike(other, p) {
 			continue
 		}
 		if there = processor(p, other); there == here || there == "" {

@@ -20,16 +20,35 @@ import (
 // minutes old, unless the container is in CrashLoopBackOff.
 func lastCrash(status corev1.ContainerStatus, now time.Time) *corev1.ContainerStateTerminated {
 	crash := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated)
-	if isBackingOff(status) ||
-		crash != nil && now.Sub(crash.FinishedAt.Time) < backoffReset &&
+	if pods.IsBackingOff(status) ||
+		crash != nil && now.Sub(crash.FinishedAt.Time) < pods.BackOffReset &&
 			(crash.ExitCode != 0 || status.RestartCount > 1 && !status.Ready) {
 		return crash
 	}
 	return nil
 }
 
-func isBackingOff(status corev1.ContainerStatus) bool {
-	return status.State.Waiting != nil && status.State.Waiting.Reason == "CrashLoopBackOff"
+// whyBetweenCrashes is for a container that is ready, but has not outlived its last crash. It may
+// stay up this time, unless it has crashed many times in a row.
+func whyBetweenCrashes(p subject.Pod, status corev1.ContainerStatus) *finding.Finding {
+	if HasRecovered(p, status) {
+		return nil
+	}
+	alone := *p.Pod
+	alone.Status = corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}}
+	isDoubtful, isLoop := pods.SteadyAt(&alone, pods.BackOffReset).After(p.Now()), isInCrashLoop(p, status)
+	if !isDoubtful && (!isLoop || lastCrash(status, p.Now()) == nil) {
+		return nil
+	}
+	crash := status.LastTerminationState.Terminated
+	found := WhyCrashing(p, crash, status.RestartCount).As(crashTerm(p, status, crash))
+	if !isLoop {
+		found.Transient = true
+		found.Detail = words.Sentences(found.Detail, fmt.Sprintf(
+			"the container has been running again for %s, which is too short to show a recovery",
+			words.Duration(p.Since(status.State.Running.StartedAt.Time))))
+	}
+	return found
 }
 
 // whyBackingOff is for a container that crashes, and of which no exit code is left.
@@ -56,7 +75,7 @@ func crashTerm(p subject.Pod, status corev1.ContainerStatus, crash *corev1.Conta
 		return crash.Reason
 	case waiting != nil && waiting.Reason != "":
 		return waiting.Reason
-	case status.RestartCount > 1 && pods.IsActive(p.Pod) && !isLost(crash): // it is between two back-offs
+	case status.RestartCount > 1 && pods.IsActive(p.Pod) && !pods.IsLost(crash): // it is between two back-offs
 		return "CrashLoopBackOff"
 	}
 	return ""
@@ -66,7 +85,7 @@ func crashTerm(p subject.Pod, status corev1.ContainerStatus, crash *corev1.Conta
 // reboot of its node, or it has been running for much longer than the last time.
 func HasRecovered(p subject.Pod, status corev1.ContainerStatus) bool {
 	return status.LastTerminationState.Terminated == nil || startedWithNode(p, status) ||
-		subject.HasOutlivedLastRun(status, p.Now())
+		subject.HasOutlived(status, status.LastTerminationState.Terminated, p.Now())
 }
 
 // WhyRestarting says that a container of a ready pod keeps being restarted.
@@ -86,7 +105,7 @@ func WhyRestarting(p subject.Pod) *finding.Finding {
 		// for memory, or one by a probe will probably come again.
 		ran := objects.RunTime(last)
 		comesAgain := last.Reason == "OOMKilled" || killingProbe(p, last) != "" ||
-			ran < backoffReset && last.ExitCode != 0 && status.RestartCount > 1 || ran < longStart && last.Message != ""
+			ran < pods.BackOffReset && last.ExitCode != 0 && status.RestartCount > 1 || ran < longStart && last.Message != ""
 		// After a run of more than a day, the count is that of months.
 		if status.RestartCount < 3 && !comesAgain || last.Reason != "OOMKilled" && ran > 24*time.Hour {
 			return nil
@@ -143,7 +162,7 @@ func restartsOften(p subject.Pod, status corev1.ContainerStatus) bool {
 func startedWithNode(p subject.Pod, status corev1.ContainerStatus) bool {
 	last, running := status.LastTerminationState.Terminated, status.State.Running
 	// No back-off is as long as such a pause, so the node was off.
-	if isLost(last) || running != nil && !last.FinishedAt.IsZero() && running.StartedAt.Sub(last.FinishedAt.Time) > 2*backoffReset {
+	if pods.IsLost(last) || running != nil && !last.FinishedAt.IsZero() && running.StartedAt.Sub(last.FinishedAt.Time) > 2*pods.BackOffReset {
 		return true
 	}
 	if node := p.Node(); node != nil {
@@ -169,7 +188,7 @@ func startedWithNode(p subject.Pod, status corev1.ContainerStatus) bool {
 				if other.RestartCount > 0 && state.Running.StartedAt.Sub(running.StartedAt.Time).Abs() < subject.Late {
 					together++
 				}
-			case state.Terminated != nil && isLost(state.Terminated): // it has not been started again yet
+			case state.Terminated != nil && pods.IsLost(state.Terminated): // it has not been started again yet
 				others, together = others+1, together+1
 			}
 		}
@@ -185,7 +204,7 @@ func isInCrashLoop(p subject.Pod, status corev1.ContainerStatus) bool {
 	// A program may crash until its database is up. But a kill for memory or by a probe will come
 	// again.
 	if status.RestartCount < subject.ManyRestarts {
-		return status.RestartCount >= 3 && last != nil && objects.RunTime(last) < backoffReset &&
+		return status.RestartCount >= 3 && last != nil && objects.RunTime(last) < pods.BackOffReset &&
 			(last.Reason == "OOMKilled" || killingProbe(p, last) != "")
 	}
 	if last == nil || running == nil || p.CreationTimestamp.IsZero() {
@@ -193,9 +212,4 @@ func isInCrashLoop(p subject.Pod, status corev1.ContainerStatus) bool {
 	}
 	return running.StartedAt.Sub(last.FinishedAt.Time) > time.Minute ||
 		p.Age()/time.Duration(status.RestartCount) < time.Hour
-}
-
-// isLost reports whether a container was gone when its kubelet looked, usually after a reboot.
-func isLost(ended *corev1.ContainerStateTerminated) bool {
-	return ended.Reason == "Unknown" || ended.Reason == "ContainerStatusUnknown"
 }

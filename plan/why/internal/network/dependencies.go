@@ -319,7 +319,7 @@ func addRecovery(p subject.Pod, a address, found *finding.Finding) bool {
 	for _, pod := range p.Cluster.Evidence(p.Workload).Failing {
 		status := objects.StatusOf(pod, p.Container.Name)
 		if last := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated); last != nil {
-			crashed = subject.Latest(crashed, last.FinishedAt.Time)
+			crashed = pods.Latest(crashed, last.FinishedAt.Time)
 		}
 	}
 	const longestBackoff = 6 * time.Minute // after that, the kubelet has tried again

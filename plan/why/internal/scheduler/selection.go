@@ -106,6 +106,14 @@ func (p pendingPod) whyTainted(o obstacle) finding.Finding {
 // whyNotSelected says which label the pod selects, and no node has.
 func (p pendingPod) whyNotSelected(all []candidate) finding.Finding {
 	found := finding.Finding{Reason: reasons.NodeSelectorMismatch, Permanent: true}
+	for _, c := range all {
+		if c.Name == p.target() { // the labels of other nodes do not matter
+			found.Cause = fmt.Sprintf("the pod can run only on node %s, which does not match %s", c.Name, p.selects())
+			found.Fixes = fix.Look("", "get node %s --show-labels", c.Name).
+				Then(p.Correct("select labels that the node has, or label the node"))
+			return found
+		}
+	}
 	lacking := map[string]int{} // how many nodes miss each requirement
 	for _, c := range all {
 		for _, r := range c.refusals {
@@ -148,10 +156,14 @@ func (p pendingPod) whyNotSelected(all []candidate) finding.Finding {
 
 // whySelectorFails is for nodes of which only the scheduler knows the labels.
 func (p pendingPod) whySelectorFails(o obstacle) finding.Finding {
+	where := o.where()
+	if node := p.target(); node != "" {
+		where = "node " + node
+	}
 	return finding.Finding{
 		Reason: reasons.NodeSelectorMismatch,
 		Cause: fmt.Sprintf("the label %s is missing on %s, but a nodeSelector or node affinity requires it",
-			cmp.Or(p.selects(), "that the pod selects"), o.where()),
+			cmp.Or(p.selects(), "that the pod selects"), where),
 		Fixes: fix.Look("", "get nodes --show-labels").
 			Then(p.Correct("select a label that exists, or label a node")),
 	}

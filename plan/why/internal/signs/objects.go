@@ -79,7 +79,7 @@ func warningsOf(cluster *subject.Cluster, obj plan.Object) []*corev1.Event {
 	}
 	since := cluster.Now().Add(-events.Recently)
 	for _, c := range generic.Filter(health.Conditions(obj), health.Condition.IsGood) {
-		since = subject.Latest(since, c.LastTransitionTime.Add(pods.Patience/2))
+		since = pods.Latest(since, c.LastTransitionTime.Add(pods.Patience/2))
 	}
 	return cluster.Warnings(obj, since)
 }

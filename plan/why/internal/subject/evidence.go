@@ -2,6 +2,7 @@ package subject
 
 import (
 	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,12 +51,12 @@ func (cluster *Cluster) Evidence(workload plan.Object) *Evidence {
 		changed := workload.GetCreationTimestamp().Time
 		for _, child := range cluster.Owned()[workload.GetUID()] {
 			if kind := plan.KindOf(child).Kind; kind == "ReplicaSet" || kind == "ControllerRevision" {
-				changed = Latest(changed, child.GetCreationTimestamp().Time)
+				changed = pods.Latest(changed, child.GetCreationTimestamp().Time)
 			}
 		}
 		success := changed
 		for _, pod := range cluster.PodsOf(workload) {
-			success = Latest(success, pods.ReadySince(pod))
+			success = pods.Latest(success, pods.ReadySince(pod))
 			switch hasStarted := pod.Spec.NodeName != "" && pods.IsActive(pod); {
 			case IsSteady(pod, cluster.Now()):
 				e.Steady = append(e.Steady, pod)
@@ -64,7 +65,7 @@ func (cluster *Cluster) Evidence(workload plan.Object) *Evidence {
 			}
 		}
 		controllers := generic.Filter(append(slices.Clip(cluster.Below(workload)), workload), cluster.createsPods)
-		e.addGonePods(cluster, workload, controllers, Latest(changed, cluster.Now().Add(-time.Hour)), success)
+		e.addGonePods(cluster, workload, controllers, pods.Latest(changed, cluster.Now().Add(-time.Hour)), success)
 		e.countReplaced(cluster, workload, controllers, success)
 		return e
 	})
@@ -72,27 +73,38 @@ func (cluster *Cluster) Evidence(workload plan.Object) *Evidence {
 
 // IsSteady reports whether a pod is ready, and does not seem to be between two crashes.
 func IsSteady(pod *corev1.Pod, now time.Time) bool {
-	isBetweenCrashes := func(status corev1.ContainerStatus) bool {
-		if status.LastTerminationState.Terminated == nil || HasOutlivedLastRun(status, now) {
-			return false
-		}
-		running := status.State.Running
-		return running == nil || status.RestartCount >= ManyRestarts || now.Sub(running.StartedAt.Time) < LongPull
+	isDoubtful := func(status corev1.ContainerStatus) bool {
+		crashesOften := status.RestartCount >= ManyRestarts && status.LastTerminationState.Terminated != nil
+		return crashesOften && !HasOutlived(status, status.LastTerminationState.Terminated, now)
 	}
-	return objects.IsServing(pod) && !slices.ContainsFunc(pod.Status.ContainerStatuses, isBetweenCrashes)
+	return objects.IsServing(pod) && !pods.SteadyAt(pod, pods.BackOffReset).After(now) &&
+		!slices.ContainsFunc(pod.Status.ContainerStatuses, isDoubtful)
 }
 
-// HasOutlivedLastRun reports whether a restarted container has run for much longer than before.
-func HasOutlivedLastRun(status corev1.ContainerStatus, now time.Time) bool {
-	last, running := status.LastTerminationState.Terminated, status.State.Running
-	if running == nil || running.StartedAt.IsZero() || last.StartedAt.IsZero() {
+// HasOutlived reports whether a container has been running for much longer than a run that has
+// ended. That may be its own last run, or a run in another pod.
+func HasOutlived(status corev1.ContainerStatus, run *corev1.ContainerStateTerminated, now time.Time) bool {
+	running := status.State.Running
+	if running == nil || running.StartedAt.IsZero() || run.StartedAt.IsZero() {
 		return false
 	}
-	return now.Sub(running.StartedAt.Time) > 2*objects.RunTime(last)+pods.Patience
+	return now.Sub(running.StartedAt.Time) > pods.RunToOutlive(run, pods.Patience, math.MaxInt64)
 }
 
-// Latest returns the latest of some times.
-func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
+// MayFailAlike reports whether a pod has not yet run for as long as a container of another pod did
+// before it ended. Such a pod does not show that it works.
+func MayFailAlike(pod, failing *corev1.Pod, now time.Time) bool {
+	return slices.ContainsFunc(pods.Statuses(failing), func(c corev1.ContainerStatus) bool {
+		ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+		own := objects.StatusOf(pod, c.Name)
+		return ended != nil && !ended.StartedAt.IsZero() && own.State.Running != nil && !HasOutlived(own, ended, now)
+	})
+}
+
+// WorksUnlike reports whether a pod shows that its template can work, although another pod fails.
+func WorksUnlike(pod *corev1.Pod, failing Pod) bool {
+	return pod != failing.Pod && IsSteady(pod, failing.Now()) && !MayFailAlike(pod, failing.Pod, failing.Now())
+}
 
 // createsPods leaves out old revisions and complete Jobs, whose pods no longer matter.
 func (cluster *Cluster) createsPods(obj plan.Object) bool {
@@ -203,7 +215,7 @@ func (e *Evidence) countReplaced(cluster *Cluster, workload plan.Object, control
 	if replaced < manyReplaced {
 		return
 	}
-	first, last := plan.Earliest(times...), Latest(times...)
+	first, last := plan.Earliest(times...), pods.Latest(times...)
 	interval := last.Sub(first) / time.Duration(replaced)
 	// If the newest pod has outlived the others, the cause may be gone.
 	goesOn := cluster.Since(last) < 2*interval+pods.Patience/2

@@ -55,7 +55,7 @@ func (p Pod) Correct(note string) fix.Commands {
 // Undo returns the command that goes back to the newest version that still runs, if there is one.
 // Without a number, kubectl goes back to the version before this one, which may never have run.
 func (p Pod) Undo() fix.Commands {
-	old := generic.Filter(p.oldPods(), pods.IsReady)
+	old := generic.Filter(p.oldPods(), func(pod *corev1.Pod) bool { return IsSteady(pod, p.Now()) })
 	if len(old) == 0 {
 		return nil
 	}

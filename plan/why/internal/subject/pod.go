@@ -129,7 +129,7 @@ func (p Pod) Age() time.Duration { return p.Now().Sub(p.CreationTimestamp.Time) 
 
 // UnreadyFor is how long the pod has not been ready. It may have been ready before.
 func (p Pod) UnreadyFor() time.Duration {
-	return p.Since(Latest(p.CreationTimestamp.Time, pods.Condition(p.Pod, corev1.PodReady).LastTransitionTime.Time))
+	return p.Since(pods.Latest(p.CreationTimestamp.Time, pods.Condition(p.Pod, corev1.PodReady).LastTransitionTime.Time))
 }
 
 // ForSoLong is " for 20m", the time since the pod was created. It is empty if nobody knows.
@@ -265,7 +265,7 @@ func LastChange(pod *corev1.Pod) time.Time {
 			times = append(times, ended.FinishedAt.Time)
 		}
 	}
-	return Latest(times...)
+	return pods.Latest(times...)
 }
 
 // Symptom is what kubectl shows of a pod that is not ready. Pods with the same symptom very

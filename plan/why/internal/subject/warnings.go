@@ -66,13 +66,13 @@ var repeatsStatus = regexp.MustCompile(`^(?:BackOff|Failed|Unhealthy|FailedSched
 // Warnings returns the recent Warnings about the pod that are newer than its last step forward, and
 // that say more than its status.
 func (p Pod) Warnings() []*corev1.Event {
-	since := Latest(p.Now().Add(-events.Recently), pods.TrueSince(p.Pod, corev1.PodReadyToStartContainers))
+	since := pods.Latest(p.Now().Add(-events.Recently), pods.TrueSince(p.Pod, corev1.PodReadyToStartContainers))
 	if pods.IsReady(p.Pod) { // a probe that fails while a pod starts is reported a moment later
-		return p.Cluster.Warnings(p.Pod, Latest(since, pods.ReadySince(p.Pod).Add(pods.Patience/2)))
+		return p.Cluster.Warnings(p.Pod, pods.Latest(since, pods.ReadySince(p.Pod).Add(pods.Patience/2)))
 	}
 	for _, event := range p.Cluster.Events(p.Pod) {
 		if event.Reason == "Pulling" || event.Reason == "Pulled" || event.Reason == "Started" {
-			since = Latest(since, events.FirstTime(event))
+			since = pods.Latest(since, events.FirstTime(event))
 		}
 	}
 	return generic.Without(p.Cluster.Warnings(p.Pod, since), func(warning *corev1.Event) bool {

@@ -1,6 +1,7 @@
-# After each boot of the node, one container fails once.
+# After each boot of the node, one container fails once. Only the other pods show the boot.
 # why: deploy/panel
 # state: done
+# needs: pods
 apiVersion: v1
 kind: List
 items:

@@ -1,9 +1,9 @@
 # The container is ready for the moment. It has failed only twice, but soon after its start.
 # why: rs/web
-# state: done
-# reason: ContainerRestarts
+# state: on its way
+# reason: CrashLoopBackOff
 # blames: pod/web-a
-# first: exits with code 1; restarted 2 times
+# first: exits with code 1
 apiVersion: v1
 kind: List
 items:
