@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
-
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/reasons"
@@ -24,28 +22,16 @@ import (
 // refuse returns the refusal of an object.
 func refuse(step *release.Step, reason why.Reason, message string) (found finding.List) {
 	f := found.Add(finding.Refusal, reason, step.Ref, "%s", shortRefusal(step.Ref, message))
-	set, isSet := step.Live.(*appsv1.StatefulSet)
 	switch {
 	case step.Live != nil && besideRollingUpdate.MatchString(message):
 		f.Fix = "The live object keeps rollingUpdate. First change the strategy with kubectl patch, and set that field to null."
-	case reason == reasons.FieldImmutable && holdsData(step.Ref):
-		f.Fix = keepData
-	case reason == reasons.FieldImmutable && isSet && len(set.Spec.VolumeClaimTemplates) > 0:
-		f.Fix = "Keep the old value, or make a backup and delete the StatefulSet with --cascade=orphan before you apply the change. " +
-			"The new pods lack the data of each volumeClaimTemplate that is removed or renamed."
+	case reason == reasons.FieldImmutable:
+		f.Fix = fixForImmutable(step)
 	}
 	return found
 }
 
-// holdsData reports whether data may be deleted with an object.
-func holdsData(ref plan.Ref) bool {
-	return ref.Kind == "CustomResourceDefinition" || ref.Kind == "Namespace" || strings.HasPrefix(ref.Kind, "PersistentVolume")
-}
-
 var besideRollingUpdate = regexp.MustCompile(`\.rollingUpdate: .*(may not be specified when|only allowed for)`)
-
-// keepData replaces the usual fix for an immutable field, which is to delete the object.
-const keepData = "Keep the old value. Do not delete the object without a backup, because its data may be deleted too."
 
 // warn returns a warning about an object.
 func warn(step *release.Step, reason why.Reason, message string) (found finding.List) {

@@ -93,7 +93,7 @@ func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
 			successor = ". The new StatefulSet " + m.Ref.Name + " starts with empty volumes"
 		}
 	}
-	if policy := set.Spec.PersistentVolumeClaimRetentionPolicy; policy != nil && policy.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType {
+	if deletesClaims(set) {
 		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
 			"the change deletes the StatefulSet, its %s and its PersistentVolumeClaims%s", running, successor)
 	} else {
