@@ -64,7 +64,8 @@ jobs:
           ISSUES: repos/${{ github.repository }}/issues
           NUMBER: ${{ github.event.pull_request.number }}
         run: |
-          [ -s comment.md ] || exit 0
+          # If an earlier step has failed, the verdict on an older commit must not stay.
+          [ -s comment.md ] || echo '### ❌ There is no preview of this commit. See the log of the job.' >comment.md
           { echo '<!-- kubeplan -->'; cat comment.md; } >body.md
           own='.[] | select(.user.login == "github-actions[bot]" and (.body | startswith("<!-- kubeplan -->"))) | .id'
           id=$(gh api --paginate "$ISSUES/$NUMBER/comments" --jq "$own" | tail -n 1)

@@ -2,7 +2,9 @@
 # change does to the workloads. It fails if the API server would refuse an object, or if a rollout
 # would not finish. It needs no cluster. It expects a Helm chart in the folder chart/. For other
 # manifests, see the step "Render" of github.yml. Set KUBEPLAN_TOKEN, a masked variable of the
-# project, to an access token with the scope api. A pipeline in a fork does not get the token. Its
+# project, to an access token with the scope api. Do not mark the variable as protected, or merge
+# requests from unprotected branches do not get it. Anyone who can push a branch can then use the
+# token, so take a project access token with the role Reporter. Without the token, as in a fork, the
 # report is only in the job log.
 kubeplan:
   image: golang:1.26
@@ -48,19 +50,29 @@ kubeplan:
         helm template shop "$side/chart" --namespace shop "$mode" \
           --kube-version "$KUBE_VERSION" --api-versions "$API_VERSIONS" >"rendered/$side/all.yaml"
       done
-    - kubectl-kubeplan preview -R -f rendered/new --base rendered/old -n shop --apply-with helm -o markdown >comment.md || status=$?
-    - cat comment.md
+    - kubectl-kubeplan preview -R -f rendered/new --base rendered/old -n shop --apply-with helm -o markdown >"$CI_PROJECT_DIR/comment.md"
+  # This also runs if the script has failed. Then the verdict on an older commit must not stay.
+  after_script:
     - |
-      if [ -s comment.md ] && [ -n "${KUBEPLAN_TOKEN:-}" ]; then
-        { echo '<!-- kubeplan -->'; cat comment.md; } >body.md
-        api() { curl --fail --silent --show-error --header "PRIVATE-TOKEN: $KUBEPLAN_TOKEN" "$@"; }
-        notes=$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes
-        me=$(api "$CI_API_V4_URL/user" | jq .id)
-        id=$(api "$notes?per_page=100&sort=asc" | jq --argjson me "$me" '[.[] | select(.author.id == $me and (.body | startswith("<!-- kubeplan -->")))][0].id // empty')
-        if [ -n "$id" ]; then
-          api --output /dev/null --request PUT --data-urlencode body@body.md "$notes/$id"
-        elif ! grep -q '^<!-- kubeplan: no news -->' comment.md; then
-          api --output /dev/null --request POST --data-urlencode body@body.md "$notes"
-        fi
+      [ "$CI_JOB_STATUS" != canceled ] || exit 0
+      [ -s comment.md ] || echo '### ❌ There is no preview of this commit. See the log of the job.' >comment.md
+      cat comment.md
+      if [ -z "${KUBEPLAN_TOKEN:-}" ]; then
+        echo 'No comment is posted, because KUBEPLAN_TOKEN is empty. Check that it is set, and not protected.'
+        exit 0
       fi
-    - exit ${status:-0}
+      { echo '<!-- kubeplan -->'; cat comment.md; } >body.md
+      api() { curl --fail --silent --show-error --header "PRIVATE-TOKEN: $KUBEPLAN_TOKEN" "$@"; }
+      notes=$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes
+      me=$(api "$CI_API_V4_URL/user" | jq .id)
+      own='[.[] | select(.author.id == $me and (.body | startswith("<!-- kubeplan -->")))][0].id // empty'
+      for ((page = 1; ; page++)); do
+        api --output notes.json "$notes?per_page=100&sort=asc&page=$page" || exit 1
+        id=$(jq --argjson me "$me" "$own" notes.json)
+        if [ -n "$id" ] || [ "$(jq length notes.json)" = 0 ]; then break; fi
+      done
+      if [ -n "$id" ]; then
+        api --output /dev/null --request PUT --data-urlencode body@body.md "$notes/$id"
+      elif ! grep -q '^<!-- kubeplan: no news -->' comment.md; then
+        api --output /dev/null --request POST --data-urlencode body@body.md "$notes"
+      fi

@@ -55,19 +55,55 @@ func TestRecipes(t *testing.T) {
 		}
 	})
 
-	var pipeline map[string]struct {
-		Variables map[string]string
-		Script    []string
-	}
+	var pipeline map[string]gitLabJob
 	readRecipe(t, "gitlab.yml", &pipeline)
 	for event, branch := range map[string]string{"merged_result": "merged", "detached": "feature"} {
 		t.Run("GitLab "+event, func(t *testing.T) {
 			job, folder := pipeline["kubeplan"], t.TempDir()
 			env := r.with(job.Variables, "CI_MERGE_REQUEST_EVENT_TYPE="+event, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+r.fork, "TMPDIR="+t.TempDir())
 			shell(t, folder, env, "git clone --depth 20 --branch "+branch+" "+r.url+" .")
-			check(t, shell(t, folder, env, strings.Join(job.Script, "\n")))
+			shell(t, folder, append(env, "CI_PROJECT_DIR="+folder), strings.Join(job.Script, "\n"))
+			check(t, shell(t, folder, env, strings.Join(job.AfterScript, "\n")))
 		})
 	}
+}
+
+type gitLabJob struct {
+	Variables   map[string]string
+	Script      []string
+	AfterScript []string `json:"after_script"`
+}
+
+// If the chart cannot be rendered, both recipes replace the comment on an earlier commit.
+func TestRecipesWithoutReport(t *testing.T) {
+	t.Run("GitHub", func(t *testing.T) {
+		var workflow struct {
+			Jobs map[string]struct{ Steps []struct{ Run string } }
+		}
+		readRecipe(t, "github.yml", &workflow)
+		const gh = `gh() { case "$*" in *--paginate*) echo 7 ;; *PATCH*/7*) cat body.md ;; esac; }; `
+		steps := workflow.Jobs["preview"].Steps
+		if posted := shell(t, t.TempDir(), nil, gh+steps[len(steps)-1].Run); !strings.Contains(posted, "no preview") {
+			t.Errorf("the comment is %q", posted)
+		}
+	})
+	t.Run("GitLab, with the comment on the second page", func(t *testing.T) {
+		if _, err := exec.LookPath("jq"); err != nil {
+			t.Skip(err)
+		}
+		var pipeline map[string]gitLabJob
+		readRecipe(t, "gitlab.yml", &pipeline)
+		const curl = `KUBEPLAN_TOKEN=test; curl() { case "$*" in
+  */user) echo '{"id": 1}' ;;
+  *page=1) echo '[{"id": 6, "author": {"id": 2}, "body": "<!-- kubeplan -->"}]' >notes.json ;;
+  *page=2) echo '[{"id": 7, "author": {"id": 1}, "body": "<!-- kubeplan --> OK"}]' >notes.json ;;
+  *PUT*/7) cp body.md posted.md ;;
+  *) return 1 ;;
+esac; }; `
+		folder := t.TempDir()
+		shell(t, folder, nil, curl+strings.Join(pipeline["kubeplan"].AfterScript, "\n"))
+		shell(t, folder, nil, "grep 'no preview' posted.md")
+	})
 }
 
 // repository has a chart with a local and a remote dependency. The branch merged is the merge of
