@@ -75,10 +75,6 @@ func imageChange(from, to string) string {
 	case oldVersion == version:
 		return "another reference to " + version
 	}
-	oldNumber, oldVariant, _ := strings.Cut(oldVersion, "-")
-	if number, variant, _ := strings.Cut(version, "-"); variant == oldVariant { // as in 1.2-alpine
-		oldVersion, version = oldNumber, number
-	}
 	if oldRepository != repository {
 		version += " from " + path.Dir(repository)
 	}

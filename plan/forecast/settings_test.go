@@ -34,6 +34,9 @@ func TestSettingsOfPods(t *testing.T) {
 	inContainer := func(fields string) string { return deployment("", fields+",") }
 	secured := func(fields string) string { return inContainer("securityContext: {" + fields + "}") }
 	limited := func(fields string) string { return inContainer("resources: {limits: {" + fields + "}}") }
+	twoVolumes := func(limit string) string {
+		return inPod("volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {sizeLimit: " + limit + "}}]")
+	}
 	probed := func(kind, fields string) string {
 		return inContainer(kind + "Probe: {tcpSocket: {port: 1}, " + fields + "}")
 	}
@@ -45,8 +48,8 @@ func TestSettingsOfPods(t *testing.T) {
 		{plain, secured("readOnlyRootFilesystem: true"), "readOnlyRootFilesystem unset → true"},
 		{secured("privileged: true"), plain, "privileged true → unset"},
 		{plain, secured("allowPrivilegeEscalation: false"), "setuid"},
-		{secured("capabilities: {add: [CHOWN, KILL]}"), secured("capabilities: {add: [KILL]}"), "add loses CHOWN ("},
-		{secured("capabilities: {drop: [KILL]}"), secured("capabilities: {drop: [ALL]}"), "drop gains ALL"},
+		{secured("capabilities: {add: [CHOWN, KILL]}"), secured("capabilities: {add: [KILL]}"), "adds the capability CHOWN ("},
+		{secured("capabilities: {drop: [KILL]}"), secured("capabilities: {drop: [ALL]}"), "drops the capability ALL"},
 		{plain, secured("seccompProfile: {type: RuntimeDefault}"), "system calls"},
 		{plain, inPod("automountServiceAccountToken: false"), "no token"},
 		{limited("memory: 1Gi"), limited("memory: 1000M"), "limits.memory 1Gi → 1G"},
@@ -60,12 +63,25 @@ func TestSettingsOfPods(t *testing.T) {
 		{probed("startup", "failureThreshold: 9"), probed("startup", ""), "failureThreshold 9 → 3"},
 		{probed("liveness", "timeoutSeconds: 9"), probed("liveness", ""), "timeoutSeconds 9 → 1"},
 		{probed("liveness", "initialDelaySeconds: 9"), probed("liveness", "initialDelaySeconds: 2"), "initialDelaySeconds 9 → 2"},
-		{inPod("initContainers: [{name: setup, image: a}]"), plain, "loses setup"},
-		{inContainer("env: [{name: MODE, value: a}]"), plain, "env.name loses MODE"},
-		{inContainer("args: [--allow=a, --mode, b]"), inContainer("args: [--mode=c]"), "args loses --allow ("},
-		{deployment("", password), inContainer("env: [{name: PASSWORD, value: a}]"), "secretKeyRef.key loses password"},
-		{deployment("volumes: [{name: a}],", "volumeMounts: [{name: a, mountPath: /tmp}],"), plain, "loses /tmp"},
-		{inPod("tolerations: [{key: spot, operator: Exists}]"), plain, "loses spot"},
+		{inPod("initContainers: [{name: setup, image: a}]"), plain, "the container setup"},
+		{inContainer("env: [{name: MODE, value: a}]"), plain, "removes the variable MODE"},
+		{inContainer("args: [--allow=a, --mode, b]"), inContainer("args: [--mode=c]"), "the flag --allow ("},
+		{deployment("", password), inContainer("env: [{name: PASSWORD, value: a}]"), "Secret key password"},
+		{deployment("volumes: [{name: a}],", "volumeMounts: [{name: a, mountPath: /tmp}],"), plain, "any more at /tmp"},
+		{inPod("tolerations: [{key: spot, operator: Exists}]"), plain, "taint spot"},
+		{generous: inPod("tolerations: [{operator: Exists}]"), strict: plain, says: "tolerate every taint ["},
+		{
+			generous: inPod("tolerations: [{operator: Exists}]"),
+			strict:   inPod("tolerations: [{key: gpu, operator: Exists}]"), says: "every taint",
+		},
+		{
+			generous: inPod("tolerations: [{key: a, value: b}]"),
+			strict:   inPod("tolerations: [{key: a, value: b, effect: NoSchedule}]"), says: "taint a=b",
+		},
+		{generous: probed("liveness", "initialDelaySeconds: 9"), strict: probed("liveness", ""), says: "9 → 0"},
+		{generous: probed("startup", ""), strict: probed("startup", "periodSeconds: 1"), says: "periodSeconds 10 → 1"},
+		{generous: limited("cpu: 0"), strict: limited("cpu: 1"), says: "unset → 1"},
+		{generous: twoVolumes("1Gi"), strict: twoVolumes("1Mi"), says: "in volume b, sizeLimit 1Gi → 1Mi"},
 	} {
 		expect(t, "helm", []expectation{
 			{test.says, test.generous, next(test.strict), restricted, test.says, ""},
@@ -105,6 +121,52 @@ func TestEffectiveSettings(t *testing.T) {
 	}
 }
 
+func TestSettingsThatOnlyMove(t *testing.T) {
+	daemon := func(container string) string { return app("DaemonSet", "", "", container+",") }
+	own, shared := daemon("env: [{name: DB_HOST, value: a}]"), daemon("envFrom: [{prefix: DB_, secretRef: {name: db}}]")
+	startup := func(fields string) string { return "startupProbe: {tcpSocket: {port: 1}, " + fields + "}" }
+	expect(t, "helm", []expectation{
+		{name: "to envFrom", base: own, change: shared + secret("name: db", "HOST: a")},
+		{name: "to an unknown Secret", base: own, change: shared, says: "provides the variable DB_HOST"},
+		{
+			name: "to another name", base: own, change: shared + secret("name: db", "DB_HOST: a"),
+			findings: "note SettingRestricted DaemonSet web",
+		},
+		{name: "to more attempts", base: daemon(startup("")), change: daemon(startup("periodSeconds: 1, failureThreshold: 30"))},
+		{
+			name:   "to a startup probe",
+			base:   daemon("livenessProbe: {tcpSocket: {port: 1}, initialDelaySeconds: 20}"),
+			change: daemon("livenessProbe: {tcpSocket: {port: 1}}, " + startup("")),
+		},
+	})
+}
+
+func TestChangedSecrets(t *testing.T) {
+	mounts := app("StatefulSet", "", "volumes: [{name: a, secret: {secretName: db}}],", "")
+	reads, old := deployment("", password), secret("name: db", "password: sesame1, user: a")
+	hook := secret("name: db, "+preHook, "password: sesame1, user: a")
+	expect(t, "helm", []expectation{
+		{
+			name: "the pods restart", base: reads + old, change: next(reads) + secret("name: db", "password: sesame2, port: b"),
+			says: "Secret db (key password, new key port, removed key user)", never: "sesame",
+		},
+		{
+			name: "the pods stay", base: reads + old, change: reads + secret("name: db", "password: sesame2, user: a"),
+			findings: "warning PodsKeepOldConfig Deployment web", never: "not checked",
+		},
+		{name: "no pod reads it", base: old, change: secret("name: db", "password: b, user: a"), says: "(key password)"},
+		{name: "a mounted one is deleted", base: mounts + old, change: next(mounts), findings: "failure SecretNotFound StatefulSet web"},
+		{
+			name: "it becomes a hook", base: mounts + old, change: next(mounts) + hook,
+			findings: "failure SecretNotFound StatefulSet web", says: "has become a hook", never: "correct its name",
+		},
+		{
+			name: "it becomes a hook, and no pod starts", base: reads + old, change: reads + hook,
+			findings: "warning NextPodCannotStart Deployment web", says: "has become a hook",
+		},
+	})
+}
+
 func TestSettingsOfOtherKinds(t *testing.T) {
 	role := func(rule string) string {
 		return object("rbac.authorization.k8s.io/v1", "ClusterRole", "name: web", "rules: [{apiGroups: [''], "+rule+"}]")
@@ -117,10 +179,22 @@ func TestSettingsOfOtherKinds(t *testing.T) {
 	logs, all := role("resources: [pods/log], verbs: [get, list]"), role("resources: ['*'], verbs: ['*']")
 	named := role("resources: [pods/log], verbs: [get, list], resourceNames: [a]")
 	expect(t, "helm", []expectation{
-		{"a verb goes", logs, role("resources: [pods/log], verbs: [get]"), fewer, "loses list core/pods/log (", ""},
-		{"a wildcard goes", all, logs, fewer, "loses * core/*", ""},
+		{"a verb goes", logs, role("resources: [pods/log], verbs: [get]"), fewer, "no longer allows list on pods/log (", ""},
+		{"a wildcard goes", all, logs, fewer, "allows * on *", ""},
 		{"a wildcard comes", named, all, "", "", ""},
-		{"only one object", logs, named, fewer, "get core/pods/log, list core/pods/log", ""},
+		{"only one object", logs, named, fewer, "get or list on pods/log", ""},
+		{
+			name: "pods/* is no wildcard", base: logs, change: role("resources: ['pods/*'], verbs: ['*']"),
+			findings: fewer, never: "not checked",
+		},
+		{name: "*/log is one", base: logs, change: role("resources: ['*/log'], verbs: ['*']")},
+		{name: "names have none", base: named, change: strings.Replace(named, "[a]", "['a*']", 1), findings: fewer},
+		{
+			name:     "a field is named once",
+			base:     object("v1", "ServiceAccount", "name: a", ""),
+			change:   object("v1", "ServiceAccount", "name: a", "automountServiceAccountToken: false"),
+			findings: "note SettingRestricted ServiceAccount a", never: "not checked",
+		},
 		{"all objects", named, logs, "", "", ""},
 		{"a version is not served", definition("true"), definition("false"), "note SettingRestricted CustomResourceDefinition a.example.com", "v1alpha1", ""},
 		{"a version is served", definition("false"), definition("true"), "", "", ""},
@@ -169,6 +243,8 @@ func TestTraffic(t *testing.T) {
 	const prometheus, selector = "monitoring.coreos.com/v1", "spec: {selector: {matchLabels: {app: web}}, "
 	ofService := object(prometheus, "ServiceMonitor", "name: web", selector+"endpoints: [{port: http}]}")
 	ofPods := object(prometheus, "PodMonitor", "name: web", selector+"podMetricsEndpoints: [{port: http}]}")
+	routed := strings.Replace(backend, "Deployment", "StatefulSet", 1) +
+		strings.Replace(route, "hostnames:", "rules: [{backendRefs: [{name: web, port: 80}]}], hostnames:", 1)
 	const gone = "warning HostRemoved Ingress web"
 	expect(t, "helm", []expectation{
 		{"an Ingress goes", shop, backend, gone, "serves a.example.com", ""},
@@ -176,10 +252,26 @@ func TestTraffic(t *testing.T) {
 		{"a route goes", backend + route, backend, "warning HostRemoved HTTPRoute web", "", ""},
 		{"an Ingress without a host goes", backend + ingress("web", "", "/a"), backend, gone, "", ""},
 		{"a wildcard takes over", shop, backend + ingress("all", "*.example.com", "/a"), "", "", ""},
+		{name: "a rule for all hosts", base: shop, change: backend + ingress("web", "", "/a")},
+		{name: "a route for all hosts", base: backend + route, change: backend + strings.Replace(route, "a.example.com", "", 1)},
+		{name: "a wildcard is one label", base: shop, change: backend + ingress("web", "*.com", "/a"), findings: gone},
+		{name: "a wider path", base: shop, change: backend + ingress("all", "a.example.com", "/")},
+		{
+			name: "a prefix is a whole element", base: backend + ingress("old", "a.example.com", "/ab"), change: shop,
+			findings: "note SettingRestricted Ingress old",
+		},
+		{
+			name: "all is renamed", base: shop, change: strings.ReplaceAll(shop, ": web", ": wiki"),
+			findings: "warning EndpointsInterrupted Ingress wiki",
+		},
+		{
+			name: "all is renamed behind a route", base: routed, change: strings.ReplaceAll(routed, ": web", ": wiki"),
+			findings: "warning EndpointsInterrupted HTTPRoute wiki",
+		},
 		{"a route takes over", shop, backend + route, "", "", ""},
 		{"a custom resource may", shop,
 			backend + object("traefik.io/v1alpha1", "IngressRoute", "name: web", "spec: {match: Host(`a.example.com`)}"), "", "", ""},
-		{"another path", shop, backend + ingress("web", "a.example.com", "/b"), "note SettingRestricted Ingress web", "loses /a", ""},
+		{"another path", shop, backend + ingress("web", "a.example.com", "/b"), "note SettingRestricted Ingress web", "for a.example.com/a any more", ""},
 
 		{"a hook becomes an endpoint", backend, backend + hook("a"), "warning ServiceSelectsOtherPods Service web", "Job default/a", ""},
 		{"as its predecessor was", backend + hook("a"), backend + hook("b"), "", "", ""},
@@ -220,6 +312,7 @@ func TestWordsOfAChange(t *testing.T) {
 	expect(t, "helm", []expectation{
 		{"fields beside an image", plain, next(deployment("", "args: [a],")), "", "(1 → 2, args)", ""},
 		{"the main container first", proxy("7"), next(proxy("8")), "", "(web 1 → 2, proxy 7 → 8)", ""},
+		{name: "a prerelease", base: proxy("7-rc.1"), change: proxy("8-rc.1"), says: "7-rc.1 → 8-rc.1)"},
 		{"only a sidecar", proxy("7"), proxy("8"), "", "(proxy 7 → 8)", ""},
 		{"a hook that does not run", plain + test, plain + next(test), "", "", "Job"},
 		{"a hook that never had replicas", scaled, next(scaled), "note Downtime Deployment web", "", ""},

@@ -34,10 +34,13 @@ var (
 	running  = []string{"Deployment", "StatefulSet", "DaemonSet"}
 )
 
+// These are places in an Ingress. A space, the host and the path follow IngressPath.
+const DefaultBackend, IngressPath = "the default backend", "the path"
+
 var table = []row{
 	{[]string{"Service"}, "spec.ports", "port", targetPort},
-	{[]string{"Ingress"}, "spec.defaultBackend.service", "the default backend", ingressBackend},
-	{[]string{"Ingress"}, "spec.rules", "the path", ingressPaths},
+	{[]string{"Ingress"}, "spec.defaultBackend.service", DefaultBackend, ingressBackend},
+	{[]string{"Ingress"}, "spec.rules", IngressPath, ingressPaths},
 	{[]string{"Ingress"}, "spec.tls.secretName", "the TLS certificate", named("Secret")},
 	{[]string{"Ingress"}, "spec.ingressClassName", "the class", named("IngressClass")},
 	{routes, "spec.rules.backendRefs", "the backend", routeBackend},

@@ -67,7 +67,7 @@ func asStored(obj plan.Object) map[string]any {
 }
 
 // readFields matches the paths that the simulation or a check reads, each after its kind. Of a Role
-// and a CustomResourceDefinition, [settings] name what matters more than a path.
+// and a CustomResourceDefinition, checkSettings names what matters more than a path.
 var readFields = regexp.MustCompile(`^(` + strings.Join([]string{
 	`(Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob)\.`,
 	`(Secret|ConfigMap)\.(data|binaryData|type)`,
@@ -83,10 +83,11 @@ var readFields = regexp.MustCompile(`^(` + strings.Join([]string{
 
 // unreadFields names the changed fields of an object that no check has read. It shows no values
 // that may be secret, such as those of a custom resource.
-func (p *change) unreadFields(step *release.Step) (names []string) {
+func (p *change) unreadFields(step *release.Step, named []string) []string {
+	names := p.unreadKeys(step, named)
 	for _, d := range p.edits[step].differences {
 		switch name := strings.TrimPrefix(d.Path[1:], "metadata."); {
-		case !kinds.IsCustom(step.Ref) && readFields.MatchString(step.Ref.Kind+d.Path):
+		case slices.Contains(named, d.Path), !kinds.IsCustom(step.Ref) && readFields.MatchString(step.Ref.Kind+d.Path):
 			continue
 		case kinds.IsCustom(step.Ref) || !isShort(d.Before) || !isShort(d.After) || mayBeSecret.MatchString(name):
 			names = append(names, name)
@@ -108,8 +109,12 @@ func isShort(value any) bool {
 // accountFor returns the changed objects that are left, and the notes that name them.
 func (p *change) accountFor(found finding.List) (unchecked []plan.Ref, notes finding.List) {
 	isChecked, isRejected := map[plan.Ref]bool{}, map[plan.Ref]bool{}
+	named := map[plan.Ref][]string{}
 	for _, f := range found {
 		key := release.Key(f.Object)
+		if f.Severity == finding.Named {
+			named[key] = append(named[key], f.Variant)
+		}
 		isChecked[key] = isChecked[key] || f.Severity == finding.Checked
 		isRejected[key] = isRejected[key] || f.Severity == finding.Refusal
 	}
@@ -118,8 +123,9 @@ func (p *change) accountFor(found finding.List) (unchecked []plan.Ref, notes fin
 	for _, step := range p.Release.Steps {
 		// People apply by hand the definitions that Helm leaves out.
 		isLeftOut := step.Phase == release.Skipped && step.Ref.Kind != "CustomResourceDefinition"
-		fields[step.Ref] = p.unreadFields(step)
-		switch key := release.Key(step.Ref); {
+		key := release.Key(step.Ref)
+		fields[step.Ref] = p.unreadFields(step, named[key])
+		switch {
 		case isLeftOut || isRejected[key]:
 		case !isChecked[key] && step.ChangesContent():
 			unchecked = append(unchecked, step.Ref)

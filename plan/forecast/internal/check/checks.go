@@ -121,8 +121,9 @@ func checksOf(r *apply.Request, step *release.Step) []stepCheck {
 
 // Change checks a release that was applied. Found is what [Manifests] has returned.
 func Change(result *apply.Result, found finding.List, demanded Limits) judgment {
-	c := &change{Result: result, Limits: demanded, services: followServices(result, demanded.MinAvailable)}
+	c := &change{Result: result, Limits: demanded}
 	c.before, c.after = statesOf(result)
+	c.services = followServices(c)
 	c.edits = map[*release.Step]edit{}
 	for _, step := range result.Release.Steps {
 		if step.Phase != release.Skipped && !result.IsRefused(step) {

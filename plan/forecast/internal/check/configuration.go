@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -59,6 +60,9 @@ func checkConfiguration(p *change) (found finding.List) {
 			case len(fixed) > 0:
 				found.Add(finding.Warning, reasons.PodsKeepOldConfig, ref,
 					"the pods do not restart, so they keep the old values of %s (changed keys: %s)", step.Ref, words.Some(fixed))
+				for _, key := range fixed {
+					found.Names(step.Ref, key)
+				}
 			case isMounted:
 				found.NotChecked("whether %s reloads the files that it mounts from %s. The files change, but the pods do not restart", ref, step.Ref)
 			}
@@ -76,6 +80,27 @@ func (p *change) dataOf(step *release.Step) (before, after map[string]string, ch
 		next, stays := after[key]
 		return existed && stays && old == next
 	})
+}
+
+// unreadKeys names the changed keys of a Secret or a ConfigMap. Only a program knows what they mean.
+func (p *change) unreadKeys(step *release.Step, named []string) (names []string) {
+	before, after, changed := p.dataOf(step)
+	if len(before) == 0 || step.IsEncrypted || p.FindCurrent(step.Ref) == nil || p.mayKeepValues(step) {
+		return nil
+	}
+	hasValues := !hasOnlyKeys(p.FindObserved(step.Ref))
+	for _, key := range uncovered(changed, named) {
+		_, existed := before[key]
+		switch _, stays := after[key]; {
+		case !stays:
+			names = append(names, "removed key "+key)
+		case !existed:
+			names = append(names, "new key "+key)
+		case hasValues:
+			names = append(names, "key "+key)
+		}
+	}
+	return names
 }
 
 // hasOnlyKeys reports whether a Secret or a ConfigMap was saved without its values. A stored
@@ -183,7 +208,8 @@ func noteGeneratedValues(p *change) (found finding.List) {
 	var secrets, restarted []string
 	for _, step := range p.Release.Steps {
 		if p.mayKeepValues(step) {
-			secrets = append(secrets, step.Ref.String())
+			_, _, keys := p.dataOf(step)
+			secrets = append(secrets, fmt.Sprintf("%s (%s)", step.Ref, words.Some(keys)))
 			found.Checked(step.Ref)
 		}
 	}

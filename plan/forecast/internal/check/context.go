@@ -42,6 +42,7 @@ func (p *change) withContext(found finding.List) finding.List {
 			f.Fix = "If the chart creates this Job only in an installation, render both versions with helm template --is-upgrade. " +
 				"Otherwise make the Job a hook, or give it a new name in each version."
 		}
+		p.addPrunedHook(f)
 		if place := p.Origins[release.Key(f.Object)].Place; isAboutManifest && place != "" {
 			f.Message = strings.TrimSuffix(f.Message, ".") + ". See " + place
 		}
@@ -61,6 +62,23 @@ func (p *change) addLateNeed(f *finding.Finding) {
 				strings.TrimSuffix(f.Message, "."), step.Tool.Title, other.Ref)
 			f.Fix = "Move " + other.Ref.String() + " to an earlier hook or sync wave."
 			return
+		}
+	}
+}
+
+// addPrunedHook gives another fix if an object is deleted although the manifests still have it.
+func (p *change) addPrunedHook(f *finding.Finding) {
+	isLoss := f.Severity == finding.Failure || slices.Contains([]reasons.Reason{
+		reasons.NextPodCannotStart, reasons.DataDeleted, reasons.DataLeftBehind, reasons.LoadBalancerDeleted,
+	}, f.Reason)
+	for _, hook := range p.Release.Steps {
+		if !isLoss || !hook.IsHook || hook.WasHook() || !slices.Contains(p.Removed(), hook.Ref) {
+			continue
+		}
+		needsHook := func(s *release.Step) bool { return s.Ref == f.Object && world.Needs(s, hook.Ref) }
+		if f.Object == hook.Ref || slices.ContainsFunc(p.Release.Steps, needsHook) {
+			f.Fix = fmt.Sprintf("%s has become a hook, so %s deletes it as an object that has left the release. "+
+				"Do not make it a hook, or give the hook a copy with another name.", hook.Ref, hook.Tool.Title)
 		}
 	}
 }

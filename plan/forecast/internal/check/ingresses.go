@@ -1,16 +1,15 @@
 package check
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/references"
-	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
@@ -20,27 +19,23 @@ import (
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
-// checkIngressesIn follows each path that an Ingress has before and after the change. isAbsent says
+// followRules follows each host and path that is served before and after the change. isAbsent says
 // whether a Service that the input lacks really does not exist.
-func (c *serviceCheck) checkIngressesIn(namespace string, isAbsent func(plan.Ref) bool) {
-	for _, ingress := range c.After.List("Ingress", namespace) {
-		before, after := backendsOf(release.Find(c.Before, plan.RefTo(ingress))), backendsOf(ingress)
-		isSeen := map[string]bool{} // many paths have the same backend
-		for _, path := range slices.Sorted(maps.Keys(before)) {
-			old := before[path]
-			backend, isKept := after[path]
-			pair := fmt.Sprint(old.To, old.Port, backend.To, backend.Port)
-			if isKept && !isSeen[pair] {
-				isSeen[pair] = true
-				c.checkPath(old, backend, isAbsent)
-			}
+func (c *serviceCheck) followRules(before []routeRule, after routing, isAbsent func(plan.Ref) bool) {
+	isSeen := map[string]bool{} // many paths have the same backend
+	for _, old := range before {
+		next, _ := after.successorOf(old)
+		pair := fmt.Sprint(next.object, old.backend.To, old.backend.Port, next.backend.To, next.backend.Port)
+		if old.backend.Port != nil && next.backend.Port != nil && !isSeen[pair] {
+			isSeen[pair] = true
+			c.checkPath(old.backend, next.backend, isAbsent)
 		}
 	}
 }
 
 func (c *serviceCheck) checkPath(old, backend references.Reference, isAbsent func(plan.Ref) bool) {
 	from, to := routeTo(c.Before, old), routeTo(c.After, backend)
-	if from.Port == nil {
+	if from.Port == nil || to.Port == nil && backend.From.Kind != "Ingress" { // checkReferences has such a route
 		return
 	}
 	had, ingress := c.Traffic(from, from).Before, backend.From
@@ -64,21 +59,6 @@ func (c *serviceCheck) checkPath(old, backend references.Reference, isAbsent fun
 	}
 }
 
-// backendsOf returns the references of an Ingress to Services, by their places. The object may be
-// nil.
-func backendsOf(ingress plan.Object) map[string]references.Reference {
-	backends := map[string]references.Reference{}
-	if ingress == nil {
-		return backends
-	}
-	for _, r := range references.Of(ingress) {
-		if r.To.Kind == "Service" && r.Port != nil {
-			backends[r.Place] = r
-		}
-	}
-	return backends
-}
-
 // routeTo returns a route without a Service or without a port if that does not exist.
 func routeTo(cluster *snapshot.Cluster, backend references.Reference) timeline.Route {
 	r := timeline.Route{Service: serviceIn(cluster, backend.To.Namespace, backend.To.Name)}
@@ -88,43 +68,40 @@ func routeTo(cluster *snapshot.Cluster, backend references.Reference) timeline.R
 	return r
 }
 
-// checkHosts finds a host that an Ingress or a route serves before the change, and none after it. A
-// changed custom resource that names the host may have taken it over, unless it is a Certificate.
+// checkHosts finds the hosts and paths that lose their rule.
 func checkHosts(p *change) (found finding.List) {
-	isMoved := func(host string) bool {
-		return host == "" || slices.ContainsFunc(p.Release.Steps, func(s *release.Step) bool {
-			mayServe := kinds.IsCustom(s.Ref) && s.Ref.Kind != "Certificate" && s.ChangesContent()
-			return mayServe && world.HasWord(fmt.Sprint(s.Manifest.Object["spec"]), host)
-		})
-	}
-	var served []string
-	for _, obj := range p.after.routes() {
-		served = append(served, hostsOf(obj)...)
-	}
-	for _, obj := range p.before.routes() {
-		if lost := slices.DeleteFunc(uncovered(hostsOf(obj), served), isMoved); len(lost) > 0 {
-			found.Add(finding.Warning, reasons.HostRemoved, plan.RefTo(obj),
-				"after the change, no Ingress or route in the input serves %s", words.Some(lost))
+	after := routingOf(p.after.routes(p.Namespaces()...))
+	for _, route := range p.before.routes(p.Namespaces()...) {
+		var hosts, losses []string
+		for _, old := range rulesOf(route) {
+			next, isServed := after.successorOf(old)
+			isWider, requests := next.host != old.host || next.path != old.path, cmp.Or(old.host+old.path, "other paths")
+			switch {
+			case isWider && next.backend.Port != nil && next.backend.To != old.backend.To:
+				losses = append(losses, fmt.Sprintf("a wider rule now sends requests for %s to %s", requests, next.backend.To))
+			case isServed || p.mayTakeOver(old.host):
+				continue
+			case len(after.forHost(old.host)) == 0:
+				hosts = append(hosts, cmp.Or(old.host, "requests for other hosts"))
+			default:
+				losses = append(losses, "no rule matches all requests for "+requests+" any more")
+			}
+		}
+		if hosts != nil {
+			found.Add(finding.Warning, reasons.HostRemoved, plan.RefTo(route),
+				"after the change, no Ingress or route in the input serves %s", words.Some(generic.Distinct(hosts)))
+		}
+		if losses != nil {
+			found.Add(finding.Note, reasons.SettingRestricted, plan.RefTo(route), "%s", words.Some(losses))
 		}
 	}
 	return found
 }
 
-// routes returns the Ingresses and routes in the namespaces of the change.
-func (s *state) routes() (all []plan.Object) {
-	for _, namespace := range s.Namespaces() {
-		for _, kind := range []string{"Ingress", "HTTPRoute", "GRPCRoute", "TLSRoute"} {
-			all = append(all, s.List(kind, namespace)...)
-		}
-	}
-	return all
-}
-
-func hostsOf(route plan.Object) []string {
-	fields := objects.Fields(route)
-	hosts := append(objects.Texts(fields, "spec.rules.host"), objects.Texts(fields, "spec.hostnames")...)
-	if strings.Join(hosts, "") == "" {
-		return []string{"requests for other hosts"}
-	}
-	return hosts
+// mayTakeOver reports whether a changed custom resource of an unknown kind names a host.
+func (p *change) mayTakeOver(host string) bool {
+	return host != "" && slices.ContainsFunc(p.Release.Steps, func(s *release.Step) bool {
+		mayServe := kinds.IsCustom(s.Ref) && s.Ref.Kind != "Certificate" && s.Ref.Kind != "HTTPRoute" && s.ChangesContent()
+		return mayServe && world.HasWord(fmt.Sprint(s.Manifest.Object["spec"]), host)
+	})
 }

@@ -1,12 +1,13 @@
 package check
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -32,7 +34,18 @@ func checkSettings(p *change) (found finding.List) {
 		if e.differences == nil || world.IsWorkload(step.Ref) || kinds.IsCustom(step.Ref) {
 			continue
 		}
-		if taken := takenAway(objectScopes(e.before), objectScopes(e.after)); taken != nil {
+		taken := takenAway(objectScopes(e.before), objectScopes(e.after))
+		if lost := lostPermissions(e.before, e.after); lost != nil {
+			taken = append(taken, fmt.Sprintf("the role no longer allows %s (%s)", words.Some(lost), clientsFail))
+			found.Checked(step.Ref)
+		}
+		for _, s := range settings {
+			if e.after[s.path] != nil && s.describe(scopes{e.before}, scopes{e.after}) != "" {
+				found.Checked(step.Ref)
+				found.Names(step.Ref, "."+s.path)
+			}
+		}
+		if taken != nil {
 			found.Add(finding.Note, reasons.SettingRestricted, step.Ref, "%s", strings.Join(taken, "; "))
 		}
 	}
@@ -40,19 +53,24 @@ func checkSettings(p *change) (found finding.List) {
 }
 
 func (p *change) checkContainers(m *apply.Rollout) (found finding.List) {
-	before, after := containerScopes(p.before, m.Earlier()), containerScopes(p.after, m.Desired)
+	oldPod, oldScopes := podScopes(p.before, m.Earlier())
+	pod, newScopes := podScopes(p.after, m.Desired)
 	var taken []string
 	containers, pairs := map[string][]string{}, 0 // by what is taken from them
 	severity := finding.Note
-	for old, next := range world.Pairs(&workloads.Template(m.Earlier()).Spec, m.Template()) {
+	for old, next := range world.Pairs(oldPod, pod) {
 		pairs++
-		for _, text := range takenAway(before[old.Name], after[next.Name]) {
+		var notes finding.List
+		old.Env, notes = p.unmovedVariables(m.Ref, old, next)
+		found = append(found, notes...)
+		before, after := oldScopes.with(withStartupOf(old, next)), newScopes.with(next)
+		for _, text := range takenAway(before, after) {
 			if containers[text] == nil {
 				taken = append(taken, text)
 			}
 			containers[text] = append(containers[text], next.Name)
 		}
-		if locksOut(m, next.Name, before[old.Name], after[next.Name]) {
+		if locksOut(m, next.Name, before, after) {
 			severity = finding.Warning
 		}
 	}
@@ -61,6 +79,7 @@ func (p *change) checkContainers(m *apply.Rollout) (found finding.List) {
 			taken[i] = "in container " + strings.Join(containers[text], ", ") + ", " + text
 		}
 	}
+	taken = slices.Concat(taken, smallerVolumes(oldPod, pod), lostTolerations(oldPod, pod))
 	if severity == finding.Warning {
 		taken = append(taken, "no fsGroup gives the new user the existing files in the claims")
 	}
@@ -68,6 +87,70 @@ func (p *change) checkContainers(m *apply.Rollout) (found finding.List) {
 		found.Add(severity, reasons.SettingRestricted, m.Ref, "%s", strings.Join(taken, "; "))
 	}
 	return found
+}
+
+// unmovedVariables returns the variables of an old container that envFrom does not provide now.
+func (p *change) unmovedVariables(workload plan.Ref, old, next corev1.Container) (left []corev1.EnvVar, notes finding.List) {
+	left = old.Env
+	for i, from := range next.EnvFrom {
+		for _, source := range pods.EnvSources(corev1.Container{EnvFrom: next.EnvFrom[i : i+1]}) {
+			ref := kinds.Ref(source.Kind, workload.Namespace, source.Name)
+			data := world.DataOf(p.FindCurrent(ref))
+			left = generic.Without(left, func(v corev1.EnvVar) bool {
+				key, hasPrefix := strings.CutPrefix(v.Name, from.Prefix)
+				if !hasPrefix || slices.ContainsFunc(next.Env, func(other corev1.EnvVar) bool { return other.Name == v.Name }) {
+					return false
+				}
+				if data == nil {
+					notes.NotChecked("whether %s provides the variable %s, which %s no longer sets in env", ref, v.Name, workload)
+				}
+				_, isProvided := data[key]
+				return isProvided || data == nil
+			})
+		}
+	}
+	return left, notes
+}
+
+// withStartupOf returns an old container without the times that a new startup probe makes up for.
+func withStartupOf(old, next corev1.Container) corev1.Container {
+	if next.StartupProbe == nil {
+		return old
+	}
+	old, allowed := *old.DeepCopy(), objects.GivesUpAfter(next.StartupProbe)
+	if old.StartupProbe != nil && allowed >= objects.GivesUpAfter(old.StartupProbe) {
+		old.StartupProbe = next.StartupProbe
+	}
+	if old.LivenessProbe != nil && allowed.Seconds() >= float64(old.LivenessProbe.InitialDelaySeconds) {
+		old.LivenessProbe.InitialDelaySeconds = 0
+	}
+	return old
+}
+
+// smallerVolumes names each emptyDir that gets a lower limit.
+func smallerVolumes(before, after *corev1.PodSpec) (taken []string) {
+	limit := func(v corev1.Volume) []string { return objects.Texts(objects.Fields(&v), "emptyDir.sizeLimit") }
+	for _, old := range before.Volumes {
+		if change := lowerResource(limit(old), limit(objects.Volume(after, old.Name))); change != "" {
+			taken = append(taken, fmt.Sprintf("in volume %s, sizeLimit %s (%s)", old.Name, change, evicted))
+		}
+	}
+	return taken
+}
+
+// lostTolerations names the taints that only the old pods tolerate. An empty key or effect matches all.
+func lostTolerations(before, after *corev1.PodSpec) (taken []string) {
+	for _, old := range before.Tolerations {
+		covers := func(t corev1.Toleration) bool {
+			coversValue := t.Operator == corev1.TolerationOpExists || old.Operator != corev1.TolerationOpExists && t.Value == old.Value
+			return coversValue && (t.Key == "" || t.Key == old.Key) && (t.Effect == "" || t.Effect == old.Effect)
+		}
+		if !slices.ContainsFunc(after.Tolerations, covers) {
+			taint := corev1.Taint{Key: old.Key, Value: old.Value, Effect: old.Effect}
+			taken = append(taken, strings.TrimSpace("the pods no longer tolerate every taint "+strings.TrimPrefix(taint.ToString(), ":")))
+		}
+	}
+	return taken
 }
 
 // locksOut reports whether a container gets another user for the claim that it has written. If the
@@ -103,9 +186,9 @@ func (s scopes) valuesAt(path string) []string {
 	return nil
 }
 
-// containerScopes returns the scopes of each container of a workload. The ServiceAccount comes
-// last: it has the default for automountServiceAccountToken.
-func containerScopes(s *state, workload plan.Object) map[string]scopes {
+// podScopes returns the pod of a workload, and the scopes that its containers share. The
+// ServiceAccount comes last: it has the default for automountServiceAccountToken.
+func podScopes(s *state, workload plan.Object) (*corev1.PodSpec, scopes) {
 	pod := &templates.WithDefaults(workloads.Template(workload)).Spec
 	account := references.AccountOf(workload.GetNamespace(), pod)
 	fields := objects.Fields(pod)
@@ -114,45 +197,25 @@ func containerScopes(s *state, workload plan.Object) map[string]scopes {
 	if stored, exists := s.find(account).(*corev1.ServiceAccount); exists {
 		shared = append(shared, objects.Fields(stored))
 	}
-	all := map[string]scopes{}
-	for _, c := range pods.Containers(pod) {
-		own := append(scopes{objects.Fields(&c)}, shared...)
-		// With a user other than root, runAsNonRoot asks nothing of the image.
-		if user := own.valuesAt("securityContext.runAsUser"); user != nil && user[0] != "0" {
-			own = append(scopes{map[string]any{"securityContext": map[string]any{"runAsNonRoot": false}}}, own...)
+	return pod, shared
+}
+
+// with returns the scopes of a container of the pod.
+func (s scopes) with(c corev1.Container) scopes {
+	own := append(scopes{objects.Fields(&c)}, s...)
+	for _, probe := range []string{"startupProbe", "livenessProbe"} {
+		if own.valuesAt(probe) != nil { // JSON leaves out a delay of 0
+			own = append(own, map[string]any{probe: map[string]any{"initialDelaySeconds": 0}})
 		}
-		all[c.Name] = own
 	}
-	return all
+	// With a user other than root, runAsNonRoot asks nothing of the image.
+	if user := own.valuesAt("securityContext.runAsUser"); user != nil && user[0] != "0" {
+		own = append(scopes{map[string]any{"securityContext": map[string]any{"runAsNonRoot": false}}}, own...)
+	}
+	return own
 }
 
 // objectScopes returns the scopes of an object that is no workload.
 func objectScopes(fields map[string]any) scopes {
-	var permissions []any
-	for _, rule := range objects.At(fields, "rules") {
-		for _, target := range targetsOf(rule) {
-			for _, verb := range objects.Texts(rule, "verbs") {
-				permissions = append(permissions, verb+" "+target)
-			}
-		}
-	}
-	served := objects.At(versionsWith(fields, "served"), "name")
-	return scopes{map[string]any{"servedVersions": served, "permissions": permissions}, fields}
-}
-
-// targetsOf returns what a rule of RBAC is about, as in "apps/deployments" or "core/secrets login".
-func targetsOf(rule any) []string {
-	targets := objects.Texts(rule, "nonResourceURLs")
-	for _, group := range objects.Texts(rule, "apiGroups") {
-		for _, resource := range objects.Texts(rule, "resources") {
-			target, names := cmp.Or(group, "core")+"/"+resource, objects.Texts(rule, "resourceNames")
-			if names == nil {
-				targets = append(targets, target)
-			}
-			for _, name := range names {
-				targets = append(targets, target+" "+name)
-			}
-		}
-	}
-	return targets
+	return scopes{map[string]any{"servedVersions": objects.At(versionsWith(fields, "served"), "name")}, fields}
 }

@@ -23,7 +23,6 @@ import (
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
-	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/timeline"
@@ -60,8 +59,8 @@ type Followed struct {
 func checkServices(p *change) finding.List { return p.services.found }
 
 // followServices follows the Services and Ingresses through a change.
-func followServices(p *apply.Result, minAvailable *intstr.IntOrString) *serviceCheck {
-	c := &serviceCheck{isLost: map[plan.Ref]bool{}, History: p.Main, minAvailable: minAvailable}
+func followServices(p *change) *serviceCheck {
+	c := &serviceCheck{isLost: map[plan.Ref]bool{}, History: p.Main, minAvailable: p.MinAvailable}
 	for _, m := range p.Rollouts {
 		c.addMember(m.Outcome)
 	}
@@ -74,7 +73,8 @@ func followServices(p *apply.Result, minAvailable *intstr.IntOrString) *serviceC
 	for _, namespace := range p.Namespaces() {
 		c.lacksPods = p.LacksPods(namespace)
 		c.checkServicesIn(namespace)
-		c.checkIngressesIn(namespace, func(ref plan.Ref) bool { return p.Deleted[release.Key(ref)] || p.HasAll("Service", namespace) })
+		isAbsent := func(ref plan.Ref) bool { return p.Deleted[release.Key(ref)] || p.HasAll("Service", namespace) }
+		c.followRules(rulesOf(p.before.routes(namespace)...), routingOf(p.after.routes(namespace)), isAbsent)
 	}
 	return c
 }
@@ -206,7 +206,7 @@ func (c *serviceCheck) judge(t timeline.Traffic, object plan.Ref, subject string
 			f.Message += fmt.Sprintf("%s is scaled to 0 replicas", behind[at].Ref)
 			f.Fix = "If that is intended, accept this finding with --accept EndpointsLost. Otherwise keep a replica."
 		} else {
-			f.Message += c.whyLost(t)
+			c.explainLoss(t, f)
 		}
 		return
 	case spans != nil && !isDowntime:
@@ -271,8 +271,8 @@ func (c *serviceCheck) unknownAbout(t timeline.Traffic, behind []*play.Outcome) 
 	return ""
 }
 
-// whyLost says which part of a route no longer leads to pods.
-func (c *serviceCheck) whyLost(t timeline.Traffic) string {
+// explainLoss adds to a finding which part of a route no longer leads to pods.
+func (c *serviceCheck) explainLoss(t timeline.Traffic, f *finding.Finding) {
 	var selected []*corev1.Pod
 	for _, pod := range objects.List[*corev1.Pod](c.After, t.Service.Namespace) {
 		if endpoints.Selects(t.Service, pod.Labels) && pod.DeletionTimestamp == nil {
@@ -285,11 +285,13 @@ func (c *serviceCheck) whyLost(t timeline.Traffic) string {
 	}
 	switch {
 	case len(selected) == 0:
-		return fmt.Sprintf("no pod has the labels of the selector (%s)", labels.Set(t.Service.Spec.Selector))
+		f.Message += fmt.Sprintf("no pod has the labels of the selector (%s)", labels.Set(t.Service.Spec.Selector))
 	case t.Port != nil && !slices.ContainsFunc(selected, hasPort):
-		return "no container declares the targetPort " + targetOf(*t.Port)
+		f.Message += "no container declares the targetPort " + targetOf(*t.Port)
+	default:
+		f.Message += "the selected pods are not ready"
+		f.Fix = "Correct the workload of these pods."
 	}
-	return "the selected pods are not ready"
 }
 
 // whyInterrupted continues the sentence about a gap that begins with the new Service.

@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,27 +25,29 @@ type setting struct {
 }
 
 var settings = []setting{
-	{"securityContext.runAsUser", otherID, "files of the old user may be closed to the program"},
-	{"securityContext.runAsGroup", otherID, "files of the old group may be closed to the program"},
+	{"securityContext.runAsUser", otherID, "the program may lose access to the files of the old user"},
+	{"securityContext.runAsGroup", otherID, "the program may lose access to the files of the old group"},
 	{"securityContext.fsGroup", other, "the files in volumes get other permissions"},
 	{"securityContext.runAsNonRoot", becomes("true"), "the container starts only with a numeric user other than root"},
 	{"securityContext.readOnlyRootFilesystem", becomes("true"), "the program can write only to volumes"},
 	{"securityContext.privileged", leaves("true"), "the program loses its access to the node"},
 	{"securityContext.allowPrivilegeEscalation", becomes("false"), "setuid and file capabilities stop working"},
-	{"securityContext.capabilities.add", fewer, needed},
-	{"securityContext.capabilities.drop", more, needed},
+	{"securityContext.capabilities.add", fewerCapabilities, needed},
+	{"securityContext.capabilities.drop", moreCapabilities, needed},
 	{"securityContext.seccompProfile.type", becomes("RuntimeDefault"), "some system calls fail"},
 	{"automountServiceAccountToken", becomes("false"), "Kubernetes adds no token for its API"},
 
-	{"resources.limits.memory", lowerLimit, "the container is killed if it needs more"},
-	{"resources.limits.cpu", lowerLimit, "the container is throttled if it needs more"},
-	{"resources.limits.ephemeral-storage", lowerLimit, evicted},
-	{"volumes.emptyDir.sizeLimit", lowerLimit, evicted},
+	{"resources.limits.memory", lowerResource, "the container is killed if it needs more"},
+	{"resources.limits.cpu", lowerResource, "the container is throttled if it needs more"},
+	{"resources.limits.ephemeral-storage", lowerResource, evicted},
 	{"terminationGracePeriodSeconds", lower, "the program has less time to stop"},
 	{"lifecycle.preStop", removed, "the container stops at once"},
 	{"startupProbe", removed, restarted},
+	{"startupProbe.initialDelaySeconds", lower, restarted},
+	{"startupProbe.periodSeconds", lower, restarted},
 	{"startupProbe.failureThreshold", lower, restarted},
 	{"livenessProbe.initialDelaySeconds", lower, restarted},
+	{"livenessProbe.periodSeconds", lower, restarted},
 	{"livenessProbe.timeoutSeconds", lower, restarted},
 	{"livenessProbe.failureThreshold", lower, restarted},
 	{"spec.activeDeadlineSeconds", lowerLimit, tooLate},
@@ -59,14 +60,24 @@ var settings = []setting{
 	{"volumeMounts.mountPath", fewer, needed},
 	{"ports.hostPort", fewer, clientsFail},
 	{"hostNetwork", other, "the pods get other addresses"},
-	{"dnsPolicy", other, "other names resolve"},
-	{"tolerations.key", fewer, "the pods stay off nodes with that taint"},
-	{"spec.persistentVolumeClaimRetentionPolicy.whenDeleted", becomes("Delete"), "the data goes with the StatefulSet"},
+	{"dnsPolicy", other, "DNS names may resolve differently"},
+	{"spec.persistentVolumeClaimRetentionPolicy.whenDeleted", becomes("Delete"), "the data is deleted with the StatefulSet"},
 	{"spec.persistentVolumeClaimRetentionPolicy.whenScaled", becomes("Delete"), "scaling down deletes data"},
 
-	{"permissions", fewer, clientsFail},
 	{"servedVersions", fewer, clientsFail},
-	{"spec.rules.http.paths.path", fewer, clientsFail},
+}
+
+// phrases say in words what has happened to the items of a list. Other settings go by their paths.
+var phrases = map[string]string{
+	"securityContext.capabilities.add":  "the change no longer adds the capability",
+	"securityContext.capabilities.drop": "the change drops the capability",
+	"containerNames":                    "the change removes the container",
+	"env.name":                          "the change removes the variable",
+	"env.valueFrom.secretKeyRef.key":    "no variable is set any more from the Secret key",
+	"args":                              "the change removes the flag",
+	"volumeMounts.mountPath":            "nothing is mounted any more at",
+	"ports.hostPort":                    "the change removes the hostPort",
+	"servedVersions":                    "the API no longer serves the version",
 }
 
 const (
@@ -74,7 +85,7 @@ const (
 	evicted     = "the pod is evicted if it needs more"
 	restarted   = "a slow container may be restarted"
 	tooLate     = "a longer run fails"
-	clientsFail = "clients that use that fail"
+	clientsFail = "clients that rely on this will fail"
 )
 
 // direction describes the change of a field if it takes something away. Otherwise it returns "". A
@@ -123,10 +134,15 @@ func lowerLimit(before, after []string) string {
 	return cmp.Or(lower(before, after), onlyIf(before == nil, other(before, after)))
 }
 
-func fewer(before, after []string) string {
-	lost := uncovered(before, after)
-	return onlyIf(len(lost) > 0, "loses "+words.Some(lost))
+// lowerResource is lowerLimit for a resource, where a limit of 0 is no limit.
+func lowerResource(before, after []string) string {
+	if slices.Contains(before, "0") {
+		before = nil
+	}
+	return onlyIf(!slices.Contains(after, "0"), lowerLimit(before, after))
 }
+
+func fewer(before, after []string) string { return words.Some(uncovered(before, after)) }
 
 // fewerFlags compares only the names of long flags. Other arguments may be secret.
 func fewerFlags(before, after []string) string {
@@ -138,9 +154,12 @@ func fewerFlags(before, after []string) string {
 
 var longFlag = regexp.MustCompile(`(^|\s)--\w[\w.-]*`)
 
-func more(before, after []string) string {
-	return strings.Replace(fewer(after, before), "loses", "gains", 1)
+func fewerCapabilities(before, after []string) string {
+	isAll := func(name string) bool { return strings.EqualFold(name, "ALL") }
+	return onlyIf(!slices.ContainsFunc(after, isAll), fewer(before, after))
 }
+
+func moreCapabilities(before, after []string) string { return fewerCapabilities(after, before) }
 
 func onlyIf(condition bool, text string) string {
 	if !condition {
@@ -149,23 +168,14 @@ func onlyIf(condition bool, text string) string {
 	return text
 }
 
-// uncovered returns the items that no pattern stands for. A pattern may have the wildcard * of RBAC
-// and of hosts, or be the capability ALL. It also covers an item that has one more word, as a rule
-// for all Secrets covers one for a single Secret.
-func uncovered(items, patterns []string) []string {
-	flat := strings.NewReplacer("/", ":").Replace // the wildcard of path.Match ends at a slash
-	return slices.Compact(generic.Without(items, func(item string) bool {
-		return slices.Contains(patterns, item) || slices.ContainsFunc(patterns, func(pattern string) bool {
-			isWhole, _ := path.Match(flat(pattern), flat(item))
-			isStart, _ := path.Match(flat(pattern)+" *", flat(item))
-			return isWhole || isStart || strings.EqualFold(pattern, "ALL")
-		})
-	}))
+// uncovered returns the items that another list lacks.
+func uncovered(items, others []string) []string {
+	return slices.Compact(generic.Without(items, func(item string) bool { return slices.Contains(others, item) }))
 }
 
 // describe says what a change of the setting takes away, or returns "".
 func (s setting) describe(before, after scopes) string {
 	change := s.takes(before.valuesAt(s.path), after.valuesAt(s.path))
 	name := strings.TrimPrefix(strings.TrimPrefix(s.path, "securityContext."), "resources.")
-	return onlyIf(change != "", fmt.Sprintf("%s %s (%s)", name, change, s.effect))
+	return onlyIf(change != "", fmt.Sprintf("%s %s (%s)", cmp.Or(phrases[s.path], name), change, s.effect))
 }

@@ -34,6 +34,8 @@ const (
 	Unchecked Severity = "not checked"
 	// Checked has only an object, whose change a check has looked at.
 	Checked Severity = "checked"
+	// Named has an object, and a field as its variant: see [List.Names].
+	Named Severity = "named"
 )
 
 // List is what a check returns.
@@ -76,6 +78,12 @@ func (l List) Sorted() List {
 // Checked notes that the change of an object has been looked at. A report names all other changed
 // objects as not checked.
 func (l *List) Checked(object plan.Ref) { *l = append(*l, Finding{Severity: Checked, Object: object}) }
+
+// Names notes that a finding names a changed field or key of an object. A report does not name it
+// again as not checked.
+func (l *List) Names(object plan.Ref, field string) {
+	*l = append(*l, Finding{Severity: Named, Object: object, Variant: field})
+}
 
 // Since returns the findings that an earlier list does not have. Messages may differ in their
 // numbers.
