@@ -10,7 +10,7 @@
 //     previous host.
 //   - If the result of a write is unknown, Reconcile reads the object directly from the API server.
 //     The next plan waits until the view shows what was read. The same applies after the HTTP
-//     status 401, 408, 429 or 5xx.
+//     status 401, 408, 429 or 5xx. If the read fails, Reconcile records the event FailedGet.
 //   - It tells the next plans which actions were not done, and lets refusals expire as
 //     [plan.Undone] describes.
 //
@@ -110,6 +110,10 @@ type Workload struct {
 
 	RefusedRounds int // rounds in a row in which the API server refused something
 	RereadRounds  int // rounds in a row after which something had to be read uncached
+
+	// Kind is the Name of the planner's kind, such as "Job". It is optional. As in Kubernetes, the
+	// longest backoff is one minute for a Job, and 1000 s for other kinds.
+	Kind string
 }
 
 // Write is a version of an object that was written, or read uncached. An empty Version means that
@@ -149,7 +153,7 @@ func (w *Workload) Reconcile(ctx context.Context, server Server, view View, plan
 	w.reread(ctx, server)
 	if len(w.Reread) > 0 {
 		w.RereadRounds++
-		return Round{Retry: delay(w.RereadRounds)}, nil
+		return Round{Retry: w.delay(w.RereadRounds)}, nil
 	}
 	for _, write := range w.Await {
 		if write.isMissing(ctx, server, view) {
@@ -172,10 +176,23 @@ func (w *Workload) Reconcile(ctx context.Context, server Server, view View, plan
 	return Round{Planned: true, Plan: result, Retry: w.carryOut(ctx, server, result.Actions)}, nil
 }
 
-// delay returns the backoff after a number of failures. It doubles from 5 ms up to 1000 s, as in
-// the work queues of Kubernetes.
-func delay(failures int) time.Duration {
-	return min(5*time.Millisecond<<min(failures-1, 20), 1000*time.Second)
+// delay returns the backoff after a number of failures. It doubles from 5 ms on, as in the work
+// queues of Kubernetes.
+func (w *Workload) delay(failures int) time.Duration {
+	longest := 1000 * time.Second
+	if w.Kind == "Job" {
+		longest = time.Minute
+	}
+	return min(5*time.Millisecond<<min(failures-1, 20), longest)
+}
+
+// read reads an object that the workload needs to go on, and records a Warning if that fails.
+func read(ctx context.Context, server Server, ref plan.Ref) (plan.Object, error) {
+	obj, err := server.Get(ctx, ref)
+	if err != nil && !apierrors.IsNotFound(err) {
+		server.Record(plan.Warning("FailedGet", "cannot get %s: %s", ref, err))
+	}
+	return obj, err
 }
 
 // reread reads the objects in w.Reread from the API server. The next plan waits until the view
@@ -184,7 +201,7 @@ func (w *Workload) reread(ctx context.Context, server Server) {
 	refs := w.Reread
 	w.Reread = nil
 	for _, ref := range refs {
-		obj, err := server.Get(ctx, ref)
+		obj, err := read(ctx, server, ref)
 		switch {
 		case err == nil:
 			w.Await = append(w.Await, writeOf(ref, obj))
@@ -288,11 +305,11 @@ func (w *Workload) backOff() time.Duration {
 	// delay a reread by up to 1000 s.
 	if len(w.Reread) > 0 {
 		w.RereadRounds++
-		return delay(w.RereadRounds)
+		return w.delay(w.RereadRounds)
 	}
 	w.RereadRounds = 0
 	w.RefusedRounds++
-	return delay(w.RefusedRounds)
+	return w.delay(w.RefusedRounds)
 }
 
 // patientServer remembers the delay that the API server has requested with Retry-After.
@@ -320,7 +337,7 @@ func withLiveOwner(ctx context.Context, server Server, actions []plan.Action) (r
 		if update, ok := a.(plan.Update); ok && update.Live != nil {
 			owner := *update.Live
 			if _, isKnown := isAlive[owner]; !isKnown {
-				obj, err := server.Get(ctx, owner)
+				obj, err := read(ctx, server, owner)
 				isAlive[owner] = err == nil && obj.GetUID() == owner.UID && obj.GetDeletionTimestamp() == nil
 			}
 			if !isAlive[owner] {

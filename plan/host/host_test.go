@@ -292,8 +292,9 @@ func TestNothingIsKnown(t *testing.T) {
 	s.fail = func(plan.Action) (error, bool) { return errors.New("connection refused"), false }
 	reconcile(t, w, s, create("a"))
 	s.unreadable = true
-	expect(t, reconcile(t, w, s, create("a")), "get a; not planned")
-	expect(t, reconcile(t, w, s, create("a")), "get a; not planned")
+	const warned = "get a; event cannot get Pod default/a: connection refused; not planned"
+	expect(t, reconcile(t, w, s, create("a")), warned)
+	expect(t, reconcile(t, w, s, create("a")), warned)
 	s.fail, s.unreadable = nil, false
 	expect(t, reconcile(t, w, s, create("a")), "get a; create a; event created a")
 }
@@ -461,5 +462,21 @@ func TestMemory(t *testing.T) {
 	}
 	if _, err := w.Reconcile(context.Background(), s, view{s}, count); err == nil || w.Memory != 2 {
 		t.Errorf("error %v, memory %v", err, w.Memory)
+	}
+}
+
+func TestLongestBackoff(t *testing.T) {
+	for kind, want := range map[string]time.Duration{"Job": time.Minute, "ReplicaSet": 1000 * time.Second} {
+		s, w := newServer(), &host.Workload{Kind: kind}
+		s.fail = func(plan.Action) (error, bool) { return quota, false }
+		var round host.Round
+		for range 30 {
+			round, _ = w.Reconcile(t.Context(), s, view{s}, func([]plan.Undone, any) (plan.Result, any, error) {
+				return plan.Result{Actions: []plan.Action{create("a")}}, nil, nil
+			})
+		}
+		if round.Retry != want {
+			t.Errorf("a %s is retried after %s, want %s", kind, round.Retry, want)
+		}
 	}
 }

@@ -102,7 +102,11 @@ func TestRefusedObjectsStarveNoOther(t *testing.T) {
 				if !c.RunUntil(refusedFor+30*time.Minute, func() bool { return exists }) {
 					t.Errorf("the last object does not exist after half an hour, and %d requests", requests)
 				}
-				if most := 10 * int(crowd.size); requests > most {
+				most := 10 * int(crowd.size)
+				if _, isJob := crowd.workload(crowd.size).(*batchv1.Job); isJob {
+					most += int(refusedFor.Minutes()) // its backoff ends at a minute
+				}
+				if requests > most {
 					t.Errorf("%d requests, want at most %d", requests, most)
 				}
 			})

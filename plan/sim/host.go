@@ -109,6 +109,7 @@ func (h *host) act() (wake time.Time) {
 		}
 		if w == nil || w.uid != obj.GetUID() {
 			w = &workload{Workload: planhost.New(h.started), isWaiting: true, uid: obj.GetUID()}
+			w.Kind = h.kind.Name
 			h.workloads[name] = w
 		}
 		isDue := !w.due.IsZero() && !w.due.After(h.now)

@@ -127,7 +127,7 @@ func (h *Host) planAll(now time.Time, round int) (wake time.Time) {
 		for _, workload := range h.Store.List(kinds.QualifiedName(kind.APIVersion, kind.Name), "") {
 			s := h.states[workload.GetUID()]
 			if s == nil {
-				s = &state{ref: plan.RefTo(workload)}
+				s = &state{Workload: host.Workload{Kind: kind.Name}, ref: plan.RefTo(workload)}
 			}
 			states[workload.GetUID()] = s
 			version := h.Store.Version()
