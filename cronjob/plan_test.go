@@ -263,6 +263,13 @@ func TestPlanRefuses(t *testing.T) {
 	}{
 		{name: "no CronJob", err: "cronJob: Required value"},
 		{name: "no name", cronJob: hello(func(c *batchv1.CronJob) { c.Name = "" }), err: "metadata.name: Required value: name or generateName is required"},
+		{
+			name: "a custom resource whose Jobs would have invalid names",
+			cronJob: hello(func(c *batchv1.CronJob) {
+				c.APIVersion, c.Kind, c.Name = "example.com/v1", "Schedule", strings.Repeat("x", 55)
+			}),
+			err: "metadata.name: Too long: may not be more than 52 bytes",
+		},
 		{name: "a new name that is too long", cronJob: hello(isNew, func(c *batchv1.CronJob) { c.Name = strings.Repeat("x", 53) }), err: "metadata.name: Too long: may not be more than 52 bytes"},
 		{name: "a schedule that cannot be read", cronJob: hello(schedule("0 25 * * *")), err: `spec.schedule: Invalid value: "0 25 * * *": hour "25": must have values from 0 to 23, as in "2", "2-5" or "*/2"`},
 		{name: "a time zone in a new schedule", cronJob: hello(isNew, schedule("TZ=UTC 0 5 * * *")), err: `spec.schedule: Invalid value: "TZ=UTC 0 5 * * *": use spec.timeZone for the time zone`},

@@ -8,6 +8,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
@@ -46,6 +47,17 @@ func cutTimeZone(schedule string) (zone, fields string) {
 // name, and may have at most 63 characters.
 const maxNameLength = 52
 
+// hasLongName reports whether the name is too long. No API server limits the name of a custom
+// resource, which works as long as the names of its Jobs are valid.
+func hasLongName(cronJob *batchv1.CronJob) bool {
+	if isNew(cronJob) {
+		return len(cronJob.Name) > maxNameLength
+	}
+	const suffix = len("-29000000") // the minutes since 1970
+	isCustom := cronJob.APIVersion != "" && cronJob.GroupVersionKind().Group != batchv1.GroupName
+	return isCustom && len(cronJob.Name)+suffix > validation.DNS1123LabelMaxLength
+}
+
 // validate reads the schedule. It lists what the API server would refuse, and what is wrong in the
 // policy.
 func validate(cronJob *batchv1.CronJob, observed Observed, policy Policy) (Schedule, field.ErrorList) {
@@ -54,7 +66,7 @@ func validate(cronJob *batchv1.CronJob, observed Observed, policy Policy) (Sched
 	}
 	spec, path := cronJob.Spec, field.NewPath("spec")
 	errs := append(speccheck.Name(cronJob), speccheck.Now(observed.Now)...)
-	if isNew(cronJob) && len(cronJob.Name) > maxNameLength {
+	if hasLongName(cronJob) {
 		errs = append(errs, field.TooLong(field.NewPath("metadata", "name"), cronJob.Name, maxNameLength))
 	}
 	schedule, invalid := readSchedule(cronJob, observed.Zone, policy.DaylightSaving)
