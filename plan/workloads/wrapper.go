@@ -13,8 +13,10 @@ func (k Kind) builtWith(policy any) Kind {
 	return k
 }
 
-// isBuiltIn reports whether the kind has the Plan that this package gave it.
-func (k Kind) isBuiltIn() bool {
+// IsBuiltIn reports whether the kind has the Plan that this package gave it, without a wrapper. Only
+// then does a host know which objects the planner reads.
+func (k Kind) IsBuiltIn() bool {
+	// Users assign to the field Plan, so only the function itself shows a wrapper.
 	return k.builtIn != nil && reflect.ValueOf(k.Plan).Pointer() == reflect.ValueOf(k.builtIn).Pointer()
 }
 
@@ -28,7 +30,7 @@ type replacement struct {
 // captured a planner with the old policy, and cannot be taken apart. So the new policy travels
 // through the wrapper in Observed. name is the source of the policy.
 func keepWrapper(name string, wrapped, rebuilt Kind) Kind {
-	if wrapped.isBuiltIn() || !rebuilt.isBuiltIn() { // there is no wrapper, or WithPolicy has wrapped again
+	if wrapped.IsBuiltIn() || !rebuilt.IsBuiltIn() { // there is no wrapper, or WithPolicy has wrapped again
 		return rebuilt
 	}
 	kind := wrapped
