@@ -57,6 +57,7 @@ type Host struct {
 
 	kinds  []workloads.Kind
 	states map[types.UID]*state
+	index  *index
 }
 
 // state is what the host remembers of a workload.
@@ -122,7 +123,8 @@ func (h *Host) planAll(now time.Time, round int) (wake time.Time) {
 	for _, action := range components.CollectGarbage(now, &h.Store).Actions {
 		_, _ = h.Store.Send(now, action) // after a conflict, the next round plans it again
 	}
-	states := map[types.UID]*state{}
+	h.index = newIndex(&h.Store)
+	states := make(map[types.UID]*state, len(h.states))
 	for _, kind := range h.kinds {
 		for _, workload := range h.Store.List(kinds.QualifiedName(kind.APIVersion, kind.Name), "") {
 			s := h.states[workload.GetUID()]
@@ -168,7 +170,7 @@ func (h *Host) reconcile(now time.Time, kind workloads.Kind, s *state) (wake tim
 	if workload == nil {
 		return time.Time{}
 	}
-	list := func(name string) []plan.Object { return h.list(kind, s, name) }
+	list := func(name string) []plan.Object { return h.list(kind, s, workload, name) }
 	planner := func(undone []plan.Undone, memory any) (plan.Result, any, error) {
 		result, err := kind.Plan(workload, workloads.Observed{Now: now, Undone: undone, Memory: memory, List: list})
 		return result.Result, result.Memory, err
@@ -211,7 +213,7 @@ func (s server) Send(_ context.Context, actions []plan.Action) []host.Answer {
 		if update, isUpdate := action.(plan.Update); isUpdate {
 			action = s.onStored(update)
 		}
-		answers[i].Object, answers[i].Err = s.host.Store.Send(s.now, action)
+		answers[i].Object, answers[i].Err = s.host.send(s.now, action)
 	}
 	return answers
 }
