@@ -47,7 +47,10 @@ func indexByRelation(obj any) ([]string, error) { return relations(obj.(client.O
 // If the cache is limited to namespaces, it has one informer for each, in a private field. No
 // method tells their namespaces, which the check of the permissions needs, or their
 // resourceVersions, without which a plan could miss the writes of the last one. Informers of our
-// own would double the memory. If a later controller-runtime lacks the field, connect says so.
+// own would double the memory, and ignore the selectors of the manager. Event handlers do not get
+// the bookmarks by which a quiet watch advances. So the field is read, and package reflect allows that
+// only through unsafe. The type is checked first, and controller-runtime never changes the map. If a
+// later version lacks the field, connect returns an error.
 func byNamespace(informer ctrlcache.Informer) map[string]ctrlcache.Informer {
 	if outer := reflect.ValueOf(informer); outer.Kind() == reflect.Pointer && outer.Elem().Kind() == reflect.Struct {
 		for _, field := range outer.Elem().Fields() {
