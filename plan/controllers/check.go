@@ -133,7 +133,7 @@ func (s setup) checkReading(c *cache) (permissions, error) {
 }
 
 func (s setup) checkStatusSubresource() error {
-	if s.setStatus == nil {
+	if !s.isCustom() {
 		return nil
 	}
 	served, err := s.clients.Discovery().ServerResourcesForGroupVersion(s.kind.GroupVersion().String())

@@ -40,13 +40,25 @@ type Controller[T client.Object] struct {
 	//
 	// A plan may write only the workload and the observed kinds.
 	Planner workloads.Kind
-	// Workload converts an object to the built-in workload that the planner expects. Copy the
-	// metadata and the stored status of the object into the workload. The object becomes the
-	// controller of everything that the plans create. Leave Workload nil for a built-in kind, and
-	// for a planner of your own that takes the object itself.
+	// Workload converts an object to the built-in workload that the planner expects. Copy the stored
+	// status of the object into the workload. The object becomes the controller of everything that
+	// the plans create. Leave Workload nil for a built-in kind, and for a planner of your own that
+	// takes the object itself.
 	//
-	// The object belongs to the cache, so do not change it. If it is cluster-scoped, give the
-	// workload the namespace of the pods. Do not change that namespace later: the old pods would stay.
+	// The workload may have a name of its own, after which its pods and claims are named. The name,
+	// the namespace and the metadata that an API server sets default to those of the object. If the
+	// object is cluster-scoped, give the workload the namespace of the pods.
+	//
+	// Workload is called often, and for several objects at the same time. It has to return the same
+	// workload for the same object. In these cases the controller writes nothing for the object, and
+	// records the event Invalid:
+	//
+	//   - Workload, SetStatus or the planner panics, or the planner returns an error.
+	//   - The API server finds a pod template or a claim template invalid, in a dry run.
+	//   - The pod template differs from call to call, and would start one rollout after another.
+	//   - A change would abandon running pods or their claims: that of the selector, the namespace,
+	//     the name of a StatefulSet, the name of a claim template, or the completionMode of a Job.
+	//   - The TTL of a Job would delete an object that also has another workload.
 	Workload func(T) plan.Object
 	// SetStatus puts the status of the planned workload into the object. It is easiest to keep the
 	// whole status. A part of the status is enough for a ReplicaSet or a DaemonSet. The other
@@ -74,6 +86,10 @@ type Controller[T client.Object] struct {
 // SetupWithManager adds the controller to a manager. It returns an error if the API server does not
 // serve the kinds, or if permissions are missing. For a kind that you have added to
 // Planner.Observes, it checks only the permissions to read.
+//
+// A kind may have several controllers, each with its own Name. It is an error if two of them would
+// control the same kind of children: two Deployments, or any two of ReplicaSet, StatefulSet,
+// DaemonSet and Job.
 func (c Controller[T]) SetupWithManager(mgr ctrl.Manager) error {
 	if c.Planner.Plan == nil {
 		return errors.New("set Planner, for example to workloads.ReplicaSet(replicaset.Policy{})")
@@ -112,8 +128,21 @@ func (c Controller[T]) add(mgr ctrl.Manager, clients kubernetes.Interface, kind 
 		return nil, errors.New("set both Workload and SetStatus, or neither")
 	}
 	r := c.newReconciler(mgr, kind)
-	if err := r.start(mgr, clients, c.Workers); err != nil || c.Planner.Cleanup == nil {
-		return r, err
+	if r.isCustom() && !c.DryRun {
+		key := siblingKey{manager: mgr.Elected(), kind: kind.GroupKind()}
+		r.sibling = &sibling{key: key, planner: c.Planner.Name, isWrapped: !c.Planner.IsBuiltIn()}
+	}
+	if err := r.checkCompetitor(); err != nil {
+		return nil, err
+	}
+	if err := r.start(mgr, clients, c.Workers); err != nil {
+		return nil, err
+	}
+	if r.sibling != nil {
+		r.sibling.register()
+	}
+	if c.Planner.Cleanup == nil {
+		return r, nil
 	}
 	apiVersion, owner := kind.ToAPIVersionAndKind()
 	cleanup := Controller[client.Object]{
@@ -129,24 +158,20 @@ func (c Controller[T]) add(mgr ctrl.Manager, clients kubernetes.Interface, kind 
 // them.
 func (c Controller[T]) newReconciler(mgr ctrl.Manager, kind schema.GroupVersionKind) *reconciler {
 	r := &reconciler{
-		name:     c.Name,
-		kind:     kind,
-		planner:  c.Planner,
-		workload: func(obj plan.Object) plan.Object { return withKind(mgr.GetClient(), obj) },
-		client:   mgr.GetClient(),
-		live:     mgr.GetAPIReader(),
-		dryRun:   c.DryRun,
-		logger:   mgr.GetLogger(),
-		rival:    rival{found: make(chan struct{})},
-		retries:  newRetries(),
-		states:   map[types.NamespacedName]*state{},
+		name:      c.Name,
+		kind:      kind,
+		planner:   c.Planner,
+		converted: newConverted(),
+		client:    mgr.GetClient(),
+		live:      mgr.GetAPIReader(),
+		dryRun:    c.DryRun,
+		logger:    mgr.GetLogger(),
+		rival:     rival{found: make(chan struct{})},
+		retries:   newRetries(),
+		states:    map[types.NamespacedName]*state{},
 	}
 	if c.Workload != nil {
-		r.workload = func(obj plan.Object) plan.Object {
-			workload := c.Workload(obj.(T))
-			workload.GetObjectKind().SetGroupVersionKind(kind)
-			return workload
-		}
+		r.toWorkload = func(obj plan.Object) plan.Object { return c.Workload(obj.(T)) }
 		r.setStatus = func(obj, workload plan.Object) { c.SetStatus(obj.(T), workload) }
 	}
 	return r
@@ -178,7 +203,7 @@ func (r *reconciler) start(mgr ctrl.Manager, clients kubernetes.Interface, worke
 		},
 	})
 	if err != nil {
-		return err
+		return fmt.Errorf("set another Controller.Name: %w", err)
 	}
 	for _, c := range r.caches.all() {
 		if err := started.Watch(r.source(mgr.GetCache(), c)); err != nil {

@@ -29,6 +29,8 @@
 //     child, that event may take a minute.
 //   - It records the events of the plans, and logs each plan that writes something. With verbosity
 //     1 it also logs the status, and what the workload waits for.
+//   - It logs each problem that lasts, such as an invalid object or a refused request, and repeats
+//     its Warning at least every 10 minutes.
 //   - It stops if kube-controller-manager runs the same kind: see [AddToManager].
 //   - It serves the metrics of controller-runtime. A plan with a refused write counts as an error.
 //     The queues of [AddToManager] have the same names as in kube-controller-manager.

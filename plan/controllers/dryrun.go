@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -17,7 +18,10 @@ const patience = 10 * time.Second
 // compare makes a plan, logs it and carries nothing out. Other controllers run the cluster. They
 // differ from the planner if they do not do an action that stays in its plans.
 func (r *reconciler) compare(ctx context.Context, state *state, obj plan.Object) ctrl.Result {
-	result, err := r.plan(obj, nil, state.Memory)
+	result, err := r.plan(ctx, state, obj, nil, state.Memory)
+	if errors.Is(err, errUnsure) {
+		return ctrl.Result{RequeueAfter: r.lookAgain()}
+	}
 	if err != nil {
 		log.FromContext(ctx).Info("invalid: " + err.Error())
 		return ctrl.Result{}

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
@@ -71,8 +70,8 @@ func (r *reconciler) suspect(c *cache, obj plan.Object) {
 	r.suspects.add(controller, suspect{c, obj})
 }
 
-// errUnsure says that it is not known yet whether the cache hides a child.
-var errUnsure = errors.New("the cache may be behind")
+// errUnsure says that a check has no answer yet, and has to be repeated soon.
+var errUnsure = errors.New("not known yet")
 
 // checkSuspects returns an error while the cache hides a child of an object.
 func (r *reconciler) checkSuspects(ctx context.Context, obj plan.Object) error {
@@ -81,7 +80,11 @@ func (r *reconciler) checkSuspects(ctx context.Context, obj plan.Object) error {
 	if len(children) == 0 {
 		return nil
 	}
-	workload := r.workload(obj)
+	workload, err := r.workload(obj)
+	if err != nil {
+		r.suspects.add(name, children...)
+		return err
+	}
 	for i, child := range children {
 		if err := child.check(ctx, r.live, workload); err != nil {
 			r.suspects.add(name, children[i:]...)
@@ -105,8 +108,8 @@ func (s suspect) check(ctx context.Context, reader client.Reader, workload plan.
 	if err := reader.Get(ctx, name, live); apierrors.IsNotFound(err) {
 		return nil
 	} else if err != nil {
-		log.FromContext(ctx).Error(err, "read an object that the cache may hide", s.cache.kind.Kind, name)
-		return errUnsure
+		target := plan.Ref{Kind: s.cache.kind.Kind, Namespace: name.Namespace, Name: name.Name}
+		return refusal{verb: "get", target: target, err: err}
 	}
 	switch {
 	case live.GetUID() != s.known.GetUID() || !s.countsFor(workload, live):

@@ -120,9 +120,17 @@ func withKind(c client.Client, obj plan.Object) plan.Object {
 	if err != nil {
 		return obj // checkTarget reports it
 	}
-	copied := reflect.New(reflect.TypeOf(obj).Elem())
-	copied.Elem().Set(reflect.ValueOf(obj).Elem())
-	obj = copied.Interface().(plan.Object)
+	obj = shallowCopy(obj)
 	obj.GetObjectKind().SetGroupVersionKind(kind)
 	return obj
+}
+
+// shallowCopy returns a copy in which the fields of the metadata can be replaced.
+func shallowCopy(obj plan.Object) plan.Object {
+	if fields, isMap := obj.(*unstructured.Unstructured); isMap {
+		return fields.DeepCopy()
+	}
+	copied := reflect.New(reflect.TypeOf(obj).Elem())
+	copied.Elem().Set(reflect.ValueOf(obj).Elem())
+	return copied.Interface().(plan.Object)
 }

@@ -229,7 +229,7 @@ func testSetupMistakes(t *testing.T, n tenant) {
 		observes, want string
 	}{
 		{n.manager(role("no-finalizers", "widgets/finalizers")), "", "no permission to update widgets/finalizers" + here},
-		{n.manager(role("no-events", "events")), "", "no permission to create events" + here},
+		{n.manager(role("no-events", "events")), "", `create events (API group "", not events.k8s.io)` + here},
 		{n.manager(complete), "Secret", "no permission to get secrets" + here},
 		{n.manager(complete), "Node", "watch nodes. Only a ClusterRole can grant access to nodes"},
 		{n.manager(complete, everywhere), "", "With a Role, limit the manager to its namespace"},

@@ -35,6 +35,9 @@ func (list permissions) String() string {
 	var texts []string
 	for _, p := range list {
 		text := strings.TrimSuffix(p.verb+" "+p.resource+"/"+p.subresource, "/")
+		if p.resource == "events" { // the recorder of a manager uses the other group
+			text += ` (API group "", not events.k8s.io)`
+		}
 		if !slices.Contains(p.namespaces, metav1.NamespaceAll) {
 			text += " in the namespace " + strings.Join(p.namespaces, " and ")
 		}
@@ -82,7 +85,7 @@ func (s setup) writes(c *cache) (verbs []string) {
 		return []string{"patch"}
 	case s.planner.Name == "Job": // it is deleted after ttlSecondsAfterFinished
 		verbs = []string{"delete"}
-	case s.planner.Name == "Deployment" && s.setStatus != nil: // for the annotation with the revision
+	case s.planner.Name == "Deployment" && s.isCustom(): // for the annotation with the revision
 		verbs = []string{"patch"}
 	}
 	return append(verbs, "update status")

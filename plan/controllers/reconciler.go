@@ -3,8 +3,6 @@ package controllers
 import (
 	"context"
 	"errors"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -13,6 +11,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/record"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,24 +25,27 @@ import (
 
 // reconciler plans the objects of one kind.
 type reconciler struct {
-	name      string // of the controller
-	kind      schema.GroupVersionKind
-	planner   workloads.Kind
-	workload  func(plan.Object) plan.Object
-	setStatus func(obj, workload plan.Object) // nil if the planner knows the kind itself
-	dryRun    bool
+	name    string // of the controller
+	kind    schema.GroupVersionKind
+	planner workloads.Kind
+	// These are Workload and SetStatus of the Controller. They are nil if the planner knows the kind.
+	toWorkload func(plan.Object) plan.Object
+	setStatus  func(obj, workload plan.Object)
+	dryRun     bool
 	// owner is the kind whose pods this reconciler cleans up. Its name alone may be ambiguous.
 	owner schema.GroupVersionKind
 
-	caches   caches
-	client   client.Client
-	live     client.Reader
-	events   record.EventRecorder
-	reporter *reporter
-	logger   logr.Logger
-	rival    rival
-	retries  *retries
-	suspects suspects
+	caches    caches
+	client    client.Client
+	live      client.Reader
+	events    record.EventRecorder
+	reporter  *reporter
+	logger    logr.Logger
+	rival     rival
+	retries   *retries
+	suspects  suspects
+	sibling   *sibling                   // nil unless the reconciler writes for a custom resource
+	converted toolscache.ThreadSafeStore // the last workload of each custom resource
 
 	mu          sync.Mutex
 	states      map[types.NamespacedName]*state
@@ -59,6 +61,9 @@ type state struct {
 	uid         types.UID
 	isPostponed bool                 // the last plan left the status to the next one
 	planned     map[string]time.Time // by a dry run: see compare
+	guard       guardMemory
+	status      statusWrites
+	problems    problems
 }
 
 // Reconcile makes one plan and carries it out.
@@ -75,7 +80,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if r.dryRun {
 		return r.compare(ctx, state, obj), nil
 	}
-	server := &server{reconciler: r, obj: obj}
+	server := &server{reconciler: r, state: state, obj: obj}
 	view := &view{caches: &r.caches, workload: &state.Workload, versions: map[string]string{}}
 	isInvalid := false
 	round, err := state.Reconcile(ctx, server, view, func(undone []plan.Undone, memory any) (plan.Result, any, error) {
@@ -86,36 +91,44 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		if err := r.checkSuspects(ctx, server.obj); err != nil {
 			return plan.Result{}, nil, err
 		}
-		result, err := r.plan(server.obj, undone, memory)
-		isInvalid = err != nil
+		result, err := r.plan(ctx, state, server.obj, undone, memory)
+		isInvalid = err != nil && !errors.Is(err, errPanic)
 		result.Actions = state.postponeStatus(result.Actions)
 		if !result.Empty() {
 			logPlan(log.FromContext(ctx), result.Actions)
 		}
 		return result.Result, result.Memory, err
 	})
-	switch {
+	switch refused, isRefused := errors.AsType[refusal](err); {
+	case isRefused:
+		server.refusals = append(server.refusals, refused)
 	case errors.Is(err, errUnsure):
 		return ctrl.Result{RequeueAfter: r.lookAgain()}, nil
-	case isInvalid: // there is nothing to do until something changes
-		r.reporter.report(ctx, server.obj, plan.Warning("Invalid", "%s", err))
-		return ctrl.Result{}, nil
-	case err != nil: // the cache hides an object, so no event will say when that object is gone
-		r.reporter.report(ctx, server.obj, plan.Warning("Invalid", "%s", err))
-		return r.retries.fail(request, err, time.Now().Add(lookForHidden))
+	case err != nil:
+		state.problems = problems{}
+		r.reporter.report(ctx, server.obj, warningFor(err))
+		if isInvalid {
+			return ctrl.Result{RequeueAfter: retryInvalid}, nil
+		}
+		return r.retries.fail(request, err, time.Now().Add(retryFailed))
 	}
-	if round.Planned {
-		r.reporter.report(ctx, server.obj)
-	}
+	warnings := append(server.warnings, r.warnOfNameConflicts(round.Plan.Actions)...)
+	r.reporter.report(ctx, server.obj, state.problems.update(time.Now(), round.Planned, warnings, server.refusals)...)
 	next := r.nextPlan(round, server.hasChanged)
-	if server.refusal != nil {
-		return r.retries.fail(request, server.refusal, next)
+	if len(server.refusals) > 0 {
+		return r.retries.fail(request, server.refusals[0], next)
 	}
 	return requeueAt(next), nil
 }
 
-// lookForHidden is how often to ask the API server about an object that the cache hides.
-const lookForHidden = 10 * time.Second
+const (
+	// retryFailed is when to plan again after a panic, or while the cache hides an object. No event
+	// says when that object is gone.
+	retryFailed = 10 * time.Second
+	// retryInvalid is when to plan an invalid object again, if nothing changes. Workload may read
+	// something that the controller does not watch.
+	retryInvalid = time.Minute
+)
 
 // lacksOwners reports whether a pod is in a namespace whose Jobs the manager does not watch. The
 // cleanup would take them for deleted.
@@ -125,13 +138,9 @@ func (r *reconciler) lacksOwners(obj plan.Object) bool {
 
 // nextPlan returns when to plan again, even if nothing changes. A zero time means never.
 func (r *reconciler) nextPlan(round host.Round, hasChanged bool) time.Time {
-	retry := round.Retry
-	if r.planner.Name == "Job" {
-		retry = min(retry, longestJobRetry)
-	}
 	switch {
-	case retry > 0:
-		return plan.Earliest(round.Plan.Wake, time.Now().Add(retry))
+	case round.Retry > 0:
+		return plan.Earliest(round.Plan.Wake, time.Now().Add(round.Retry))
 	case !round.Planned || hasChanged:
 		return plan.Earliest(round.Plan.Wake, time.Now().Add(r.lookAgain()))
 	}
@@ -157,9 +166,6 @@ func createsRevision(a plan.Action) bool {
 	return creates && slices.Contains([]string{"ControllerRevision", "ReplicaSet"}, a.Target().Kind)
 }
 
-// longestJobRetry is the longest delay after a refusal for Jobs, as in Kubernetes.
-const longestJobRetry = time.Minute
-
 // lookAgain is when to look whether the caches show all writes. Normally an event comes first. Jobs
 // do not react to each event.
 func (r *reconciler) lookAgain() time.Duration {
@@ -178,14 +184,17 @@ func requeueAt(at time.Time) ctrl.Result {
 }
 
 // plan plans an object from the caches.
-func (r *reconciler) plan(obj plan.Object, undone []plan.Undone, memory any) (workloads.Result, error) {
-	workload := r.workload(obj)
-	if r.caches.workloads.isNamespaced && workload.GetNamespace() != obj.GetNamespace() {
-		// The garbage collector would delete each new child, since it would not find the owner.
-		return workloads.Result{}, fmt.Errorf("the workload has the namespace %q: let Workload keep the namespace %q",
-			workload.GetNamespace(), obj.GetNamespace())
+func (r *reconciler) plan(
+	ctx context.Context, state *state, obj plan.Object, undone []plan.Undone, memory any,
+) (workloads.Result, error) {
+	workload, err := r.workload(obj)
+	if err != nil {
+		return workloads.Result{}, err
 	}
-	result, err := r.planner.Plan(workload, workloads.Observed{
+	if r.isCustom() {
+		r.converted.Update(keyOf(obj), workload)
+	}
+	result, err := r.callPlanner(obj, workload, workloads.Observed{
 		Now:    time.Now(),
 		List:   func(kind string) []plan.Object { return r.list(workload, kind) },
 		Undone: undone,
@@ -195,55 +204,40 @@ func (r *reconciler) plan(obj plan.Object, undone []plan.Undone, memory any) (wo
 	if err != nil {
 		return workloads.Result{}, err
 	}
-	var actions []plan.Action
+	if err := r.guardPlan(ctx, state, obj, workload, result.Actions); err != nil {
+		return workloads.Result{}, err
+	}
+	if err := r.skipStoredStatus(&state.status, obj, &result.Result); err != nil {
+		return workloads.Result{}, err
+	}
+	return result, nil
+}
+
+// callPlanner returns a plan whose actions can be sent.
+func (r *reconciler) callPlanner(
+	obj, workload plan.Object, observed workloads.Observed,
+) (result workloads.Result, err error) {
+	if r.isCustom() && !r.planner.IsBuiltIn() {
+		workload = apicalls.Copy(workload) // a wrapper may change it while an event handler reads it
+	}
+	panicked := r.protect("Planner.Plan", func() {
+		result, err = planRenamed(r.planner, obj, workload, observed)
+		result.Actions = mapped(result.Actions, r.withKinds)
+	})
+	if panicked != nil {
+		return result, panicked
+	}
 	for _, action := range result.Actions {
-		action = r.withKinds(action)
-		if _, waits := action.(plan.Wait); !waits {
-			if err := r.caches.checkTarget(action.Target()); err != nil {
-				return workloads.Result{}, err
-			}
-		}
-		if !r.isStored(obj, action) {
-			actions = append(actions, action)
+		if _, waits := action.(plan.Wait); !waits && err == nil {
+			err = r.caches.checkTarget(action.Target())
 		}
 	}
-	result.Actions = actions
-	return result, nil
+	return result, err
 }
 
 // withKinds returns an action whose objects name their kinds: see withKind.
 func (r *reconciler) withKinds(action plan.Action) plan.Action {
-	switch a := action.(type) {
-	case plan.Create:
-		a.Object = withKind(r.client, a.Object)
-		return a
-	case plan.Update:
-		a.Before, a.After = withKind(r.client, a.Before), withKind(r.client, a.After)
-		return a
-	case plan.UpdateStatus:
-		a.Before, a.After = withKind(r.client, a.Before), withKind(r.client, a.After)
-		return a
-	}
-	return action
-}
-
-// statusOf returns an action if it writes the status of an object, and not that of a child.
-func (r *reconciler) statusOf(obj plan.Object, action plan.Action) (plan.UpdateStatus, bool) {
-	update, isStatus := action.(plan.UpdateStatus)
-	return update, isStatus && update.After.GetName() == obj.GetName() && r.caches.of(update.Target()) == r.caches.workloads
-}
-
-// isStored reports whether an action writes a status that would change nothing. The planner plans
-// it again and again if SetStatus keeps only a part of the status.
-func (r *reconciler) isStored(obj plan.Object, action plan.Action) bool {
-	update, isStatus := r.statusOf(obj, action)
-	if !isStatus || r.setStatus == nil || !maps.Equal(update.Before.GetAnnotations(), update.After.GetAnnotations()) {
-		return false
-	}
-	after := apicalls.Copy(obj)
-	r.setStatus(after, update.After)
-	patch, err := client.MergeFrom(apicalls.Copy(obj)).Data(after)
-	return err == nil && string(patch) == "{}"
+	return withObjects(action, func(obj plan.Object) plan.Object { return withKind(r.client, obj) })
 }
 
 // logPlan logs a plan. The status and the waits are details.
@@ -277,7 +271,7 @@ func (r *reconciler) remember(ctx context.Context, obj plan.Object) (*state, err
 		}
 		r.hasCaughtUp = true
 	}
-	r.states[name] = &state{uid: obj.GetUID()}
+	r.states[name] = &state{Workload: host.Workload{Kind: r.planner.Name}, uid: obj.GetUID()}
 	return r.states[name], nil
 }
 
@@ -287,4 +281,5 @@ func (r *reconciler) forget(name types.NamespacedName) {
 	delete(r.states, name)
 	r.suspects.take(name)
 	r.reporter.forget(name)
+	r.converted.Delete(name.String())
 }

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -22,12 +23,15 @@ func relations(obj client.Object) []string {
 	if volume, ok := obj.(*corev1.PersistentVolume); ok && volume.Spec.ClaimRef != nil {
 		namespace, name = volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name
 	}
-	keys := []string{namedAfter(namespace, name[:max(0, strings.LastIndexByte(name, '-'))])}
+	keys := []string{namedAfter(namespace, namePrefix(name))}
 	if controller := metav1.GetControllerOfNoCopy(obj); controller != nil {
 		return append(keys, controlledBy(controller.UID))
 	}
 	return append(keys, orphansIn(namespace))
 }
+
+// namePrefix returns a name without its last part, such as an ordinal or a hash.
+func namePrefix(name string) string { return name[:max(0, strings.LastIndexByte(name, '-'))] }
 
 func controlledBy(uid types.UID) string        { return "controller " + string(uid) }
 func orphansIn(namespace string) string        { return "orphan " + namespace }
@@ -40,10 +44,7 @@ func (r *reconciler) list(workload plan.Object, kind string) []plan.Object {
 	case c == nil:
 		return nil
 	case r.cleansUp():
-		if job := c.controllerOf(workload); job != nil {
-			return []plan.Object{job}
-		}
-		return c.inNamespace(workload.GetNamespace())
+		return c.jobsFor(workload)
 	case c.isAdded:
 		all := c.inNamespace(workload.GetNamespace())
 		for i := range all {
@@ -52,6 +53,24 @@ func (r *reconciler) list(workload plan.Object, kind string) []plan.Object {
 		return all
 	}
 	return r.caches.related(workload, c)
+}
+
+// jobsFor returns the Jobs that may still count a pod. A custom resource that is deleted in the
+// foreground is left out. If it is invalid, no plan removes the finalizers of its pods, and the
+// deletion would wait for them forever.
+func (c *cache) jobsFor(pod plan.Object) []plan.Object {
+	switch job := c.controllerOf(pod); {
+	case job == nil:
+		return c.inNamespace(pod.GetNamespace())
+	case !isBuiltIn(c.kind.GroupKind()) && awaitsDependents(job):
+		return nil
+	default:
+		return []plan.Object{job}
+	}
+}
+
+func awaitsDependents(obj plan.Object) bool {
+	return obj.GetDeletionTimestamp() != nil && slices.Contains(obj.GetFinalizers(), metav1.FinalizerDeleteDependents)
 }
 
 // related returns the objects of a kind that matter to one of the six planners: those that the

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -33,7 +32,7 @@ var rivalManagers = []string{"kube-controller-manager", "k3s", "kubelite"}
 
 // mayHaveRival reports whether kube-controller-manager has a controller that does the same.
 func (r *reconciler) mayHaveRival() bool {
-	return !r.dryRun && r.setStatus == nil && !r.cleansUp() && isBuiltIn(r.kind.GroupKind())
+	return !r.dryRun && !r.isCustom() && !r.cleansUp() && isBuiltIn(r.kind.GroupKind())
 }
 
 // rivalWrite returns when a controller of Kubernetes last changed the status of an object. The time
@@ -59,8 +58,7 @@ func isRivalWrite(before, after client.Object) bool {
 	if !written.After(rivalWrite(before)) || written.Before(after.GetCreationTimestamp().Time) {
 		return false
 	}
-	status := func(obj client.Object) any { return reflect.ValueOf(obj).Elem().FieldByName("Status").Interface() }
-	return !equality.Semantic.DeepEqual(status(before), status(after))
+	return !equality.Semantic.DeepEqual(statusIn(before), statusIn(after))
 }
 
 // lookForRival compares two versions of a workload.

@@ -3,8 +3,8 @@ package controllers
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,21 +19,35 @@ import (
 // server is the API server for one plan of one object. It is a host.Server.
 type server struct {
 	*reconciler
+	state      *state
 	obj        plan.Object
-	hasChanged bool  // false if the API server kept nothing of what was sent
-	refusal    error // the first one
+	hasChanged bool // false if the API server kept nothing of what was sent
+	refusals   []refusal
+	warnings   []plan.Event // the events of the plan that last
 }
 
 // Record records an event about the object.
 func (s *server) Record(event plan.Event) {
+	if isLasting(event) {
+		s.warnings = append(s.warnings, event)
+		return
+	}
 	s.events.Event(s.obj, event.Type, event.Reason, event.Message)
 }
 
 // Get reads an object uncached.
 func (s *server) Get(ctx context.Context, ref plan.Ref) (plan.Object, error) {
+	obj, err := s.get(ctx, ref)
+	if client.IgnoreNotFound(err) != nil {
+		s.refusals = append(s.refusals, refusal{verb: "get", target: ref, err: err})
+	}
+	return obj, err
+}
+
+func (s *server) get(ctx context.Context, ref plan.Ref) (plan.Object, error) {
 	c := s.caches.of(ref)
 	if c == nil { // the owner in an Update of a user's planner
-		return nil, fmt.Errorf("the kind of %s is not observed", ref)
+		return nil, fmt.Errorf("add the kind %s to Planner.Observes", ref.Kind)
 	}
 	obj := apicalls.Copy(c.empty)
 	err := s.live.Get(ctx, client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}, obj)
@@ -68,8 +82,9 @@ func (s *server) Send(ctx context.Context, actions []plan.Action) []host.Answer 
 		if creates && i == 0 && answer.Err == nil {
 			s.suspect(s.caches.of(actions[i].Target()), answer.Object)
 		}
-		if s.refusal == nil && isRefusal(answer.Err, creates) {
-			s.refusal = fmt.Errorf("%s: %w", actions[i], answer.Err)
+		if isRefusal(answer.Err, creates) {
+			verb, _, _ := strings.Cut(actions[i].String(), " ")
+			s.refusals = append(s.refusals, refusal{verb: verb, target: actions[i].Target(), err: answer.Err})
 		}
 	}
 	return answers
@@ -87,37 +102,4 @@ func (s *server) send(ctx context.Context, action plan.Action) (plan.Object, err
 		return s.updateStatus(ctx, a)
 	}
 	return apicalls.Send(ctx, s.client, action)
-}
-
-// updateStatus writes the status of the workload. It does not patch: a controller has only the
-// permission to update a status. An object of another kind has its own status, and the API server
-// ignores annotations that come with it.
-func (s *server) updateStatus(ctx context.Context, a plan.UpdateStatus) (plan.Object, error) {
-	if s.setStatus == nil {
-		after := apicalls.Copy(a.After)
-		return after, s.client.Status().Update(ctx, after)
-	}
-	after := apicalls.Copy(s.obj)
-	if !maps.Equal(a.Before.GetAnnotations(), a.After.GetAnnotations()) {
-		after.SetAnnotations(changed(after.GetAnnotations(), a.Before.GetAnnotations(), a.After.GetAnnotations()))
-		if err := s.client.Patch(ctx, after, apicalls.PatchFrom(s.obj)); err != nil {
-			return nil, err
-		}
-	}
-	s.setStatus(after, a.After)
-	return after, s.client.Status().Update(ctx, after)
-}
-
-// changed returns the annotations of an object after the same change that a plan makes to those of
-// the workload. The workload may have fewer annotations than the object.
-func changed(annotations, before, after map[string]string) map[string]string {
-	changed := map[string]string{}
-	maps.Copy(changed, annotations)
-	for key := range before {
-		if _, stays := after[key]; !stays {
-			delete(changed, key)
-		}
-	}
-	maps.Copy(changed, after)
-	return changed
 }

@@ -57,8 +57,11 @@ func (r *reconciler) source(from ctrlcache.Cache, c *cache) source.Source {
 			r.wake(q, c, e.Object)
 		},
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
-			// In a cleanup, a pod waits only until its Job is gone.
-			if !r.cleansUp() && (c.isAdded || matters(e.ObjectOld, e.ObjectNew)) {
+			// In a cleanup, a pod waits only until its Job is gone: see jobsFor.
+			if r.cleansUp() && !awaitsDependents(e.ObjectNew) {
+				return
+			}
+			if c.isAdded || matters(e.ObjectOld, e.ObjectNew) {
 				r.wake(q, c, e.ObjectOld, e.ObjectNew)
 			}
 		},
@@ -116,7 +119,7 @@ func (r *reconciler) concerned(c *cache, obj client.Object) []plan.Object {
 		return r.affectedBy(c, r.workloadsIn(namespace))
 	case *corev1.PersistentVolume:
 		if claim := obj.Spec.ClaimRef; claim != nil {
-			return workloads.namesake(claim.Namespace, claim.Name)
+			return r.namesake(claim.Namespace, claim.Name)
 		}
 		return r.workloadsIn(metav1.NamespaceAll)
 	case *corev1.Pod:
@@ -124,13 +127,13 @@ func (r *reconciler) concerned(c *cache, obj client.Object) []plan.Object {
 			return r.waitingFor(obj)
 		}
 	}
-	concerned := workloads.namesake(namespace, obj.GetName())
+	concerned := r.namesake(namespace, obj.GetName())
 	if controller != nil {
 		return append(concerned, controller)
 	}
 	if metav1.GetControllerOfNoCopy(obj) == nil {
 		for _, workload := range r.workloadsIn(namespace) {
-			if selects(r.workload(workload), obj) {
+			if selects(r.lastWorkload(workload), obj) {
 				concerned = append(concerned, workload)
 			}
 		}
@@ -145,7 +148,7 @@ func (r *reconciler) workloadsIn(namespace string) []plan.Object {
 		return found
 	}
 	return slices.DeleteFunc(found, func(obj plan.Object) bool {
-		own := r.workload(obj).GetNamespace()
+		own := r.lastWorkload(obj).GetNamespace()
 		return own != namespace && own != metav1.NamespaceAll
 	})
 }
@@ -156,18 +159,23 @@ func (r *reconciler) affectedBy(c *cache, all []plan.Object) []plan.Object {
 		return all
 	}
 	return slices.DeleteFunc(all, func(obj plan.Object) bool {
-		return r.workload(obj).GetAnnotations()[workloads.PolicyAnnotation] == ""
+		return r.lastWorkload(obj).GetAnnotations()[workloads.PolicyAnnotation] == ""
 	})
 }
 
 // namesake returns the workloads after which an object may be named. A claim is named
 // <template>-<workload>-<ordinal>.
-func (c *cache) namesake(namespace, name string) []plan.Object {
-	var found []plan.Object
-	name = name[:max(0, strings.LastIndexByte(name, '-'))]
-	for ; name != ""; _, name, _ = strings.Cut(name, "-") {
-		if workload := c.get(namespace, name); workload != nil {
-			found = append(found, workload)
+func (r *reconciler) namesake(namespace, name string) (found []plan.Object) {
+	for name = namePrefix(name); name != ""; _, name, _ = strings.Cut(name, "-") {
+		keys := []string{namespace + "/" + name}
+		if r.isCustom() {
+			keys, _ = r.converted.IndexKeys(byWorkloadName, keys[0]) // newConverted has added the index
+		}
+		for _, key := range keys {
+			_, resource, _ := strings.Cut(key, "/")
+			if obj := r.caches.workloads.get(namespace, resource); obj != nil {
+				found = append(found, obj)
+			}
 		}
 	}
 	return found
@@ -185,7 +193,7 @@ func (r *reconciler) waitingFor(pod *corev1.Pod) []plan.Object {
 		return nil
 	}
 	recreates := func() bool {
-		d, ok := r.workload(obj).(*appsv1.Deployment)
+		d, ok := r.lastWorkload(obj).(*appsv1.Deployment)
 		return !ok || d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType
 	}
 	if isUnschedulable := pod.Spec.NodeName == "" && len(pod.Status.Conditions) > 0; isUnschedulable || recreates() {
@@ -195,7 +203,7 @@ func (r *reconciler) waitingFor(pod *corev1.Pod) []plan.Object {
 }
 
 // selects reports whether the selector of a workload matches an object.
-func selects(workload plan.Object, obj client.Object) bool {
+func selects(workload plan.Object, obj metav1.Object) bool {
 	matcher, err := metav1.LabelSelectorAsSelector(workloads.Selector(workload))
 	return err == nil && matcher.Matches(labels.Set(obj.GetLabels()))
 }

@@ -77,6 +77,8 @@ func startWithWidgets(t *testing.T) *testenv.Cluster {
 	addCustomKind[int](scheme, "example.com", "Widget")
 	addCustomKind[bool](scheme, "parts.example.com", "Widget")
 	addCustomKind[string](scheme, "example.com", "Agent")
+	scheme.AddKnownTypeWithName(storeKind, &store{})
+	scheme.AddKnownTypeWithName(storeKind.GroupVersion().WithKind("StoreList"), &storeList{})
 	var err error
 	c.Client, err = client.New(c.Config, client.Options{Scheme: scheme})
 	succeed(t, err)

@@ -1,0 +1,182 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// checkTemplates lets the API server validate samples of the children, in a dry run. Otherwise an
+// update would delete a pod, and only then learn that its replacement is invalid. Any other refusal,
+// as by a quota or a webhook, would not stop a built-in workload either.
+func (g guard) checkTemplates(ctx context.Context) error {
+	if g.dryRun || g.planned == nil || wantsNoPods(g.planned) || (plan.Result{Actions: g.actions}).Empty() {
+		return nil
+	}
+	var validated []plan.Object
+	for _, sample := range g.samples() {
+		if g.caches.of(plan.RefTo(sample)) == nil {
+			continue
+		}
+		var err error
+		if !slices.ContainsFunc(g.validated, func(known plan.Object) bool { return reflect.DeepEqual(known, sample) }) {
+			err = g.client.Create(ctx, apicalls.Copy(sample), client.DryRunAll)
+		}
+		if fields := invalidFields(err); len(fields) > 0 {
+			return fmt.Errorf("the API server would refuse each new %s: %s",
+				plan.KindOf(sample).Kind, strings.Join(fields, "; "))
+		}
+		if err == nil || apierrors.IsAlreadyExists(err) {
+			validated = append(validated, sample)
+		}
+	}
+	g.validated = validated
+	return nil
+}
+
+// invalidFields returns the errors of the built-in validation. An admission policy answers with
+// Invalid, too, but names no field.
+func invalidFields(err error) (fields []string) {
+	status, isStatus := errors.AsType[*apierrors.StatusError](err)
+	if !isStatus || !apierrors.IsInvalid(err) || status.ErrStatus.Details == nil {
+		return nil
+	}
+	for _, cause := range status.ErrStatus.Details.Causes {
+		if cause.Field != "" {
+			fields = append(fields, cause.Field+": "+cause.Message)
+		}
+	}
+	slices.Sort(fields)
+	return fields
+}
+
+// samples returns objects like those that the workload creates. A ReplicaSet or a Job needs none:
+// it deletes no pod when its template changes.
+func (g guard) samples() []plan.Object {
+	template := workloads.Template(g.planned).DeepCopy()
+	if template == nil {
+		return nil
+	}
+	meta := metav1.ObjectMeta{
+		Namespace:       g.planned.GetNamespace(),
+		Name:            "kubeplan-dry-run",
+		Labels:          template.Labels,
+		Annotations:     template.Annotations,
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(g.resource, g.kind)},
+	}
+	switch workload := g.planned.(type) {
+	case *appsv1.Deployment:
+		spec := appsv1.ReplicaSetSpec{Selector: workload.Spec.Selector, Template: *template}
+		return []plan.Object{&appsv1.ReplicaSet{ObjectMeta: meta, Spec: spec}}
+	case *batchv1.CronJob:
+		return []plan.Object{&batchv1.Job{ObjectMeta: meta, Spec: workload.Spec.JobTemplate.Spec}}
+	case *appsv1.DaemonSet:
+		return []plan.Object{&corev1.Pod{ObjectMeta: meta, Spec: template.Spec}}
+	case *appsv1.StatefulSet:
+		return g.statefulSamples(workload, &corev1.Pod{ObjectMeta: meta, Spec: template.Spec})
+	}
+	return nil
+}
+
+// statefulSamples turns a pod into the first pod of a StatefulSet, and adds its missing claims.
+func (g guard) statefulSamples(set *appsv1.StatefulSet, pod *corev1.Pod) []plan.Object {
+	pod.Name = g.given.GetName() + "-0"
+	pod.Spec.Hostname, pod.Spec.Subdomain = pod.Name, set.Spec.ServiceName
+	revision := set.Status.UpdateRevision // with a long name, it is too long for a label
+	if i := slices.IndexFunc(g.actions, createsRevision); i >= 0 {
+		revision = g.actions[i].Target().Name
+	}
+	metav1.SetMetaDataLabel(&pod.ObjectMeta, appsv1.StatefulSetRevisionLabel, revision)
+
+	samples := []plan.Object{pod}
+	for _, claim := range set.Spec.VolumeClaimTemplates {
+		volume := corev1.Volume{Name: claim.Name}
+		claim.Namespace, claim.Name = pod.Namespace, volume.Name+"-"+pod.Name
+		volume.PersistentVolumeClaim = &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim.Name}
+		others := slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == volume.Name })
+		pod.Spec.Volumes = append(others, volume)
+		if claims := g.caches.named("PersistentVolumeClaim"); claims != nil && claims.get(claim.Namespace, claim.Name) == nil {
+			samples = append(samples, &claim)
+		}
+	}
+	return samples
+}
+
+var errUnrepeatable = errors.New("spec.template: Workload returns different pod templates for the same spec, " +
+	"so the pods would be replaced without end: sort what comes from a map, " +
+	"and use no clock, random value or resourceVersion")
+
+// repetitions is how often Workload has to return the same template. Go iterates over a map with
+// two keys in the same order 7 times out of 8, so this misses such a map once in 5,000 checks.
+const repetitions = 64
+
+// pendingTemplate is a pod template that has changed although the spec of the resource has not.
+type pendingTemplate struct {
+	template *corev1.PodTemplateSpec
+	since    time.Time
+}
+
+// checkRepeatable refuses a new pod template if Workload does not return it again.
+func (g guard) checkRepeatable() error {
+	template := workloads.Template(g.given)
+	isSame := func(other *corev1.PodTemplateSpec) bool { return equality.Semantic.DeepEqual(other, template) }
+	if !rollsOut(g.given) || g.accepted != nil && isSame(workloads.Template(g.accepted)) {
+		g.pending = nil
+		return nil
+	}
+	rewritten := shallowCopy(g.resource)
+	rewritten.SetResourceVersion(g.resource.GetResourceVersion() + "0") // each status write changes it
+	// A slow Workload gets fewer calls.
+	for i, start := 0, time.Now(); i < repetitions && time.Since(start) < time.Second; i++ {
+		again, err := g.workload(rewritten)
+		if err != nil {
+			return err
+		}
+		if !isSame(workloads.Template(again)) {
+			return errUnrepeatable
+		}
+	}
+	// Workload may read a setting that has changed, or a clock. A second later, they can be told apart.
+	switch {
+	case g.accepted == nil || g.accepted.GetGeneration() != g.given.GetGeneration():
+		return nil
+	case g.pending == nil:
+		g.pending = &pendingTemplate{template: template, since: time.Now()}
+		return errUnsure
+	case !isSame(g.pending.template):
+		g.pending = &pendingTemplate{template: template, since: time.Now()}
+		return errUnrepeatable
+	case time.Since(g.pending.since) < time.Second:
+		return errUnsure
+	}
+	return nil
+}
+
+// rollsOut reports whether a new pod template makes the workload replace its pods.
+func rollsOut(workload plan.Object) bool {
+	switch workload := workload.(type) {
+	case *appsv1.Deployment:
+		return true
+	case *appsv1.StatefulSet:
+		return workload.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType
+	case *appsv1.DaemonSet:
+		return workload.Spec.UpdateStrategy.Type != appsv1.OnDeleteDaemonSetStrategyType
+	}
+	return false
+}

@@ -1,0 +1,202 @@
+package controllers_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/controllers"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// addVersionLabel also changes the selector, which has the same map as the template.
+func addVersionLabel(workload plan.Object) { workloads.Template(workload).Labels["version"] = "2" }
+
+func mainContainer(workload plan.Object) *corev1.Container {
+	return &workloads.Template(workload).Spec.Containers[0]
+}
+
+// A mistake gets a Warning, and loses no pod or claim. The resource can still be deleted.
+func testGuard(n tenant) {
+	tests := map[string]func(tenant){}
+	for name, tt := range map[string]struct {
+		kinds   []string
+		mistake func(plan.Object)
+		want    string
+	}{
+		"selector": {
+			kinds:   []string{"StatefulSet", "Deployment", "DaemonSet", "ReplicaSet"},
+			mistake: addVersionLabel,
+			want:    "spec.selector: the selector has changed",
+		},
+		"name": {
+			kinds:   []string{"StatefulSet"},
+			mistake: func(w plan.Object) { w.SetName("other") },
+			want:    `metadata.name: the workload is now named "other"`,
+		},
+		"claim name": {
+			kinds:   []string{"StatefulSet"},
+			mistake: func(w plan.Object) { w.(*appsv1.StatefulSet).Spec.VolumeClaimTemplates[0].Name = "data" },
+			want:    `spec.volumeClaimTemplates: "data" replaces "files"`,
+		},
+		"invalid claim": {
+			kinds: []string{"StatefulSet"},
+			mistake: func(w plan.Object) {
+				claims := &w.(*appsv1.StatefulSet).Spec.VolumeClaimTemplates
+				*claims = append(*claims, corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "logs"}})
+			},
+			want: "the API server would refuse each new PersistentVolumeClaim: spec.accessModes",
+		},
+		"invalid pod": {
+			kinds:   []string{"StatefulSet", "Deployment", "DaemonSet"},
+			mistake: func(w plan.Object) { mainContainer(w).Image = "" },
+			want:    "the API server would refuse each new",
+		},
+		"template that is never the same": {
+			kinds:   []string{"StatefulSet"},
+			mistake: func(w plan.Object) { mainContainer(w).Args = []string{time.Now().String()} },
+			want:    "spec.template: Workload returns different pod templates",
+		},
+		"completion mode": {
+			kinds:   []string{"Job"},
+			mistake: func(w plan.Object) { w.(*batchv1.Job).Spec.CompletionMode = new(batchv1.IndexedCompletion) },
+			want:    "spec.completionMode",
+		},
+		"panic": {
+			kinds:   []string{"Job"},
+			mistake: func(plan.Object) { panic("typo") },
+			want:    "panic in Workload: typo",
+		},
+	} {
+		for _, kind := range tt.kinds {
+			tests[name+" of a "+kind] = func(n tenant) {
+				s := n.startStore(storeAs(kind, tt.mistake))
+				before := n.ownedPodsAndClaims()
+				n.patch(s, `{"spec": {"changed": true}}`)
+				n.awaitEvent("Invalid " + tt.want)
+				if after := n.ownedPodsAndClaims(); !slices.Equal(before, after) {
+					n.t.Errorf("the store had %q, and now has %q", before, after)
+				}
+				succeed(n.t, n.Delete(n.t.Context(), s, client.PropagationPolicy(metav1.DeletePropagationForeground)))
+				n.await("the deletion", func() bool { return n.isGone(s) })
+			}
+		}
+	}
+	n.runSideBySide(tests)
+}
+
+// The guard does not take relabeled pods for a changed selector, even if no other pod is left.
+func testRelabeledPod(n tenant) {
+	tests := map[string]func(tenant){}
+	for _, kind := range []string{"ReplicaSet", "DaemonSet", "StatefulSet"} {
+		tests[kind] = func(n tenant) {
+			n.startStore(storeAs(kind))
+			for _, pod := range n.pods() {
+				n.patch(&pod, `{"metadata": {"labels": {"store": "debug"}}}`)
+			}
+			if kind == "StatefulSet" {
+				n.awaitEvent("NameConflict Pod " + n.namespace + "/db-data-0")
+			} else {
+				n.awaitPods(4)
+			}
+		}
+	}
+	n.runSideBySide(tests)
+}
+
+// A new version of the operator has another selector. After the correction, the workload goes on.
+func testSelectorChangesAtRestart(n tenant) {
+	stop, s := n.run(n.manager(n.Config), storeAs("ReplicaSet")), n.store("db")
+	s.Spec.Changed = true
+	n.create(s)
+	n.awaitPods(2)
+	stop()
+	n.run(n.manager(n.Config), storeAs("ReplicaSet", addVersionLabel))
+	n.awaitEvent("Invalid spec.selector")
+	n.patch(s, `{"spec": {"changed": false, "replicas": 1}}`)
+	n.awaitPods(1)
+}
+
+// Each function of the user's panics for one store. Another store still gets its pods.
+func testPanic(n tenant) {
+	inner := storeAs("StatefulSet")
+	controller := inner
+	failFor := func(name string, obj plan.Object) {
+		if strings.HasPrefix(obj.GetName(), name) {
+			panic("typo")
+		}
+	}
+	controller.Workload = func(s *store) plan.Object {
+		failFor("workload", s)
+		return inner.Workload(s)
+	}
+	controller.SetStatus = func(s *store, workload plan.Object) {
+		failFor("status", s)
+		inner.SetStatus(s, workload)
+	}
+	controller.Planner.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		failFor("plan", workload)
+		return inner.Planner.Plan(workload, observed)
+	}
+	for _, name := range []string{"workload", "status", "plan"} {
+		n.create(n.store(name))
+	}
+	orphan := n.store("old").workload("StatefulSet").(*appsv1.StatefulSet).Spec.VolumeClaimTemplates[0]
+	orphan.Namespace = n.namespace
+	n.create(&orphan) // its event is compared with the selectors of all stores
+	n.startStore(controller)
+	for _, function := range []string{"Workload", "SetStatus", "Planner.Plan"} {
+		n.awaitEvent("Invalid panic in " + function + ": typo")
+	}
+}
+
+func testSharedName(n tenant) {
+	n.startStore(storeAs("StatefulSet", func(w plan.Object) { w.SetName("db-data") }))
+	second := n.store("second")
+	second.Spec.Changed = true
+	n.create(second)
+	n.awaitEvent(`Invalid metadata.name: Store db already has a workload named "db-data"`)
+}
+
+func testTwoPlanners(n tenant) {
+	const conflict = "take each other's Pods away"
+	mgr := n.manager(n.Config)
+	succeed(n.t, storeAs("StatefulSet").SetupWithManager(mgr))
+	succeed(n.t, storeAs("Deployment").SetupWithManager(mgr))
+	if err := storeAs("Job").SetupWithManager(mgr); !strings.Contains(fmt.Sprint(err), conflict) {
+		n.t.Errorf("error %v, want %s", err, conflict)
+	}
+
+	// Wrappers could hide the pods of each other. These do not.
+	wrapped := func(controller controllers.Controller[*store]) controllers.Controller[*store] {
+		n.watchPlans(&controller.Planner)
+		return controller
+	}
+	mgr = n.manager(n.Config)
+	succeed(n.t, wrapped(storeAs("StatefulSet")).SetupWithManager(mgr))
+	n.run(mgr, wrapped(storeAs("Job")))
+	n.create(n.store("db"))
+	n.awaitEvent(conflict)
+}
+
+// The claim of a surplus pod gets that pod as its owner, which this cluster allows only with a
+// further permission.
+func testLastingRefusal(n tenant) {
+	rights := grant(n.t, n.Cluster, n.namespace, []string{n.namespace},
+		"stores", "stores/status", "stores/finalizers", "pods", "persistentvolumeclaims", "controllerrevisions", "events")
+	n.run(n.manager(rights), storeAs("StatefulSet"))
+	s := n.store("db")
+	n.create(s)
+	n.awaitPods(2)
+	n.patch(s, `{"spec": {"replicas": 1}}`)
+	n.awaitEvent("RequestRefused cannot update PersistentVolumeClaim")
+	n.awaitEvent("the permission to update pods/finalizers")
+}
