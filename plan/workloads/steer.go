@@ -3,6 +3,7 @@ package workloads
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -14,8 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/kubeplan/kubeplan/internal/input/manifest"
-	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
@@ -28,19 +28,29 @@ import (
 //
 //   - updateLast is a label selector for the pods that are replaced last.
 //   - hold is a label selector for the pods that are not deleted.
-//   - maxUnavailable is the number of pods that may be down at once. The default is 1.
-//   - group is a name. The StatefulSets of one namespace and group are one application, and are
-//     updated in the order of their names. Their annotations must have the same values.
+//   - maxUnavailable is the number of pods that may be down at once. The default is 1. A percentage
+//     refers to the replicas of the smallest member that has any. It is rounded down, but not to 0.
+//   - brokenAfter is a duration such as 45m: see [statefulset.Application].
+//   - paused: true stops all deletions. One paused member pauses the whole application.
+//   - evict: true evicts working pods, so that their PodDisruptionBudget applies.
+//   - members lists the StatefulSets of one application, in the order in which they are updated.
+//     No pod is deleted while a member is missing or lacks the annotation.
+//   - group is a name. The StatefulSets of one namespace and group are the members of one
+//     application, in the order of their names. Prefer members: a group cannot notice that a
+//     StatefulSet is missing.
+//
+// The annotations of all members must have the same values, except for paused.
 const SteerAnnotation = "kubeplan.io/steer"
 
 // Steered returns the application to which a StatefulSet belongs by its [SteerAnnotation]. The
-// other members of its group are taken from all, which may contain any StatefulSets, and also set
-// itself. Fill in Now and Pods, and pass the application to [statefulset.Steer]. It has no
-// StatefulSets if set lacks the annotation.
+// other members are taken from all, which may contain any StatefulSets, and also set itself. Fill
+// in Now and Pods, and pass the application to [statefulset.Steer]. It has no StatefulSets if set
+// lacks the annotation. A program that carries out the plan also needs [SteerOptionsOf].
 //
-// Steered returns an error if the annotation of a member is invalid, if the annotations differ, or
-// if a member has another strategy than OnDelete. Then delete no pod of the group. If the group
-// of an invalid annotation cannot be read, it counts for each group whose name it mentions.
+// Steered returns an error if a member is missing, if the annotation of a member is invalid, if the
+// annotations differ, or if a member has another strategy than OnDelete. Then delete no pod of any
+// member. If the group of an invalid annotation cannot be read, it counts for each group whose name
+// it mentions.
 func Steered(set *appsv1.StatefulSet, all []*appsv1.StatefulSet) (statefulset.Application, error) {
 	if !isSteered(set) {
 		return statefulset.Application{}, nil
@@ -49,13 +59,16 @@ func Steered(set *appsv1.StatefulSet, all []*appsv1.StatefulSet) (statefulset.Ap
 	if err != nil {
 		return statefulset.Application{}, err
 	}
-	members := []*appsv1.StatefulSet{set}
-	for _, other := range all {
-		if isSteered(other) && other.Namespace == set.Namespace && other.Name != set.Name && isInGroup(other, own.Group) {
-			members = append(members, other)
-		}
+	members, err := own.findMembers(set, all)
+	if err != nil {
+		return statefulset.Application{}, err
 	}
-	slices.SortFunc(members, func(a, b *appsv1.StatefulSet) int { return cmp.Compare(a.Name, b.Name) })
+	app := statefulset.Application{
+		StatefulSets:   members,
+		Facts:          own.facts,
+		MaxUnavailable: own.budgetOf(members),
+		BrokenAfter:    own.brokenAfter,
+	}
 	for _, member := range members {
 		its, err := steeringOf(member)
 		if err != nil {
@@ -63,15 +76,36 @@ func Steered(set *appsv1.StatefulSet, all []*appsv1.StatefulSet) (statefulset.Ap
 		}
 		if field := own.firstDifference(its); field != "" {
 			return statefulset.Application{}, fmt.Errorf(
-				"%s: %s differs between StatefulSets %s and %s: use the same annotation in all of group %s",
-				steerAnnotationName, field, set.Name, member.Name, own.Group)
+				"%s: %s differs between StatefulSets %s and %s, which are steered together: use the same annotation",
+				steerAnnotationName, field, set.Name, member.Name)
+		}
+		if its.paused && app.Pause == "" {
+			app.Pause = fmt.Sprintf("%s of StatefulSet %s has paused: true", steerAnnotationName, member.Name)
 		}
 	}
-	return statefulset.Application{StatefulSets: members, Facts: own.facts, MaxUnavailable: own.MaxUnavailable}, nil
+	return app, nil
 }
 
-// steerAnnotationName begins the errors about the annotation.
-const steerAnnotationName = "annotation " + SteerAnnotation
+// SteerOptions are the fields of a [SteerAnnotation] for the program that carries out the plan.
+type SteerOptions struct {
+	// Evict says to evict working pods instead of deleting them.
+	Evict bool
+	// UpdateLast is the selector of the leaders, or "". Warn if it matches no pod during an update.
+	UpdateLast string
+}
+
+// SteerOptionsOf returns the options of a StatefulSet. They are empty if the annotation is missing
+// or invalid. [Steered] returns the error.
+func SteerOptionsOf(set *appsv1.StatefulSet) SteerOptions {
+	if !isSteered(set) {
+		return SteerOptions{}
+	}
+	s, err := steeringOf(set)
+	if err != nil {
+		return SteerOptions{}
+	}
+	return SteerOptions{Evict: s.evict, UpdateLast: s.leaders.String()}
+}
 
 func isSteered(set *appsv1.StatefulSet) bool {
 	if set == nil {
@@ -81,66 +115,109 @@ func isSteered(set *appsv1.StatefulSet) bool {
 	return found
 }
 
-// steerFields are the fields of a SteerAnnotation.
-type steerFields struct {
-	UpdateLast     string `json:"updateLast"`
-	Hold           string `json:"hold"`
-	MaxUnavailable int    `json:"maxUnavailable"`
-	Group          string `json:"group"`
-}
-
-// steering is a valid SteerAnnotation.
+// steering is the SteerAnnotation of a StatefulSet.
 type steering struct {
-	steerFields
+	steerPace
 	leaders, held labels.Selector
+	evict         bool
+	group         string
+	members       []string
 }
 
 func steeringOf(set *appsv1.StatefulSet) (s steering, err error) {
 	name := fmt.Sprintf("%s of StatefulSet %s", steerAnnotationName, set.Name)
-	if s.steerFields, err = readSteerFields(name, set.Annotations[SteerAnnotation]); err != nil {
+	if err := s.fields().read(name, set.Annotations[SteerAnnotation]); err != nil {
 		return s, err
 	}
-	if s.leaders, err = speccheck.ParsePolicySelector(strings.TrimSpace(s.UpdateLast)); err != nil {
-		return s, fmt.Errorf("%s: updateLast: write a label selector such as role=leader: %w", name, err)
-	}
-	if s.held, err = speccheck.ParsePolicySelector(strings.TrimSpace(s.Hold)); err != nil {
-		return s, fmt.Errorf("%s: hold: write a label selector such as backup=running: %w", name, err)
-	}
 	switch {
-	case s.MaxUnavailable < 1: // whoever writes 0 expects a pause, and not the default
-		return s, fmt.Errorf("%s: maxUnavailable: must be at least 1. To pause the update, use hold", name)
-	case len(validation.IsValidLabelValue(s.Group)) > 0:
-		return s, fmt.Errorf("%s: group: must be a valid label value, such as ingester", name)
+	case s.members != nil && !slices.Contains(s.members, set.Name):
+		return s, fmt.Errorf("%s: members: add %s itself to the list", name, set.Name)
 	case set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType:
 		return s, fmt.Errorf("%s: Kubernetes replaces the pods itself: set spec.updateStrategy.type to OnDelete", name)
 	}
 	return s, nil
 }
 
-func readSteerFields(name, annotation string) (steerFields, error) {
-	read := steerFields{MaxUnavailable: 1}
-	fields, err := policyFields(name, []byte(annotation))
-	if err != nil {
-		return read, fmt.Errorf("%w: write it as {field: value, field: value}, or as {}", err)
+func (s *steering) fields() steerFields {
+	fields := s.steerPace.fields()
+	fields["updateLast"] = storeSelector(&s.leaders, "role=leader")
+	fields["hold"] = storeSelector(&s.held, "backup=running")
+	fields["evict"] = storeBool(&s.evict)
+	fields["group"] = s.storeGroup
+	fields["members"] = s.storeMembers
+	return fields
+}
+
+func (s *steering) storeGroup(value json.RawMessage) error {
+	if json.Unmarshal(value, &s.group) != nil || len(validation.IsValidLabelValue(s.group)) > 0 {
+		return errors.New("must be a valid label value, such as ingester")
 	}
-	known := fieldNames[steerFields]()
-	for _, field := range slices.Sorted(maps.Keys(fields)) {
-		if !slices.Contains(known, field) {
-			return read, fmt.Errorf("%s: unknown field %q. Choose from %s", name, field, strings.Join(known, ", "))
+	return nil
+}
+
+func (s *steering) storeMembers(value json.RawMessage) error {
+	const fix = "write a list of StatefulSets such as [zone-a, zone-b]"
+	if json.Unmarshal(value, &s.members) != nil {
+		return errors.New(fix)
+	}
+	seen := map[string]bool{}
+	for _, name := range s.members {
+		switch {
+		case len(validation.IsDNS1123Subdomain(name)) > 0:
+			return fmt.Errorf("%q is not a valid name: %s", name, fix)
+		case seen[name]:
+			return fmt.Errorf("list %s only once", name)
+		}
+		seen[name] = true
+	}
+	return nil
+}
+
+// findMembers returns the StatefulSets that are steered together with set, in the order of the
+// update. It does not check that their annotations agree.
+func (s steering) findMembers(set *appsv1.StatefulSet, all []*appsv1.StatefulSet) ([]*appsv1.StatefulSet, error) {
+	others := generic.Filter(all, func(other *appsv1.StatefulSet) bool {
+		return other != nil && other.Namespace == set.Namespace && other.Name != set.Name
+	})
+	members := map[string]*appsv1.StatefulSet{set.Name: set}
+	for _, other := range others {
+		if slices.Contains(s.members, other.Name) || isInGroup(other, s.group) {
+			members[other.Name] = other
 		}
 	}
-	data, err := json.Marshal(fields)
-	if err != nil {
-		return read, err
+	// While the list is added to one zone after the other, the last zone must not proceed alone.
+	for _, other := range others {
+		if slices.ContainsFunc(listedMembers(other), func(name string) bool { return members[name] != nil }) {
+			members[other.Name] = other
+		}
 	}
-	err = manifest.Strict(name, data, &read)
-	return read, err
+	place := fmt.Sprintf("%s of StatefulSet %s: members", steerAnnotationName, set.Name)
+	for _, name := range s.members {
+		switch {
+		case members[name] == nil:
+			return nil, fmt.Errorf("%s: StatefulSet %s is missing: create it, or remove it from the list", place, name)
+		case !isSteered(members[name]):
+			return nil, fmt.Errorf("%s: StatefulSet %s lacks the annotation: add it there, too", place, name)
+		}
+	}
+	return slices.SortedFunc(maps.Values(members), func(a, b *appsv1.StatefulSet) int {
+		return cmp.Or(slices.Index(s.members, a.Name)-slices.Index(s.members, b.Name), cmp.Compare(a.Name, b.Name))
+	}), nil
+}
+
+// listedMembers returns the field members of a set, even if another field is invalid.
+func listedMembers(set *appsv1.StatefulSet) (names []string) {
+	if annotation := set.Annotations[SteerAnnotation]; strings.Contains(annotation, "members") {
+		fields, _ := policyFields("", []byte(annotation))
+		_ = json.Unmarshal(fields["members"], &names) // the set itself reports the error
+	}
+	return names
 }
 
 var labelValues = regexp.MustCompile(`[\w.-]+`)
 
-// isInGroup reports whether a steered set is a member of a group, or was meant to be one. Without
-// the second case, a typo would take one zone out of the count of the pods that are down.
+// isInGroup reports whether a set is a member of a group, or was meant to be one. Without the
+// second case, a typo would take one zone out of the count of the pods that are down.
 func isInGroup(set *appsv1.StatefulSet, group string) bool {
 	annotation := set.Annotations[SteerAnnotation]
 	if !slices.Contains(labelValues.FindAllString(annotation, -1), group) {
@@ -151,27 +228,47 @@ func isInGroup(set *appsv1.StatefulSet, group string) bool {
 	if json.Unmarshal(fields["group"], &named) == nil {
 		return named == group
 	}
-	_, err := readSteerFields("", annotation)
-	return err != nil
+	return new(steering).fields().read("", annotation) != nil
 }
 
-// firstDifference returns the name of a field that has different values, or "".
+// firstDifference returns the name of a field that must be the same in all members and is not, or "".
 func (s steering) firstDifference(other steering) string {
 	switch {
+	case !slices.Equal(s.members, other.members):
+		return "members"
+	case s.group != other.group:
+		return "group"
 	case s.leaders.String() != other.leaders.String():
 		return "updateLast"
 	case s.held.String() != other.held.String():
 		return "hold"
-	case s.MaxUnavailable != other.MaxUnavailable:
+	case s.maxUnavailable != other.maxUnavailable:
 		return "maxUnavailable"
+	case s.brokenAfter != other.brokenAfter:
+		return "brokenAfter"
+	case s.evict != other.evict:
+		return "evict"
 	}
 	return ""
+}
+
+// budgetOf returns maxUnavailable as a number. Steering spends the whole budget in one StatefulSet
+// at a time, so a percentage of all pods could take down a whole member.
+func (s steering) budgetOf(members []*appsv1.StatefulSet) int {
+	smallest := 0
+	for _, member := range members {
+		replicas := int(generic.Deref(member.Spec.Replicas, 1))
+		if replicas > 0 && (smallest == 0 || replicas < smallest) {
+			smallest = replicas
+		}
+	}
+	return max(s.maxUnavailable.pods, smallest*s.maxUnavailable.percent/100, 1)
 }
 
 func (s steering) facts(pod *corev1.Pod) statefulset.PodFacts {
 	facts := statefulset.PodFacts{Leader: s.leaders.Matches(labels.Set(pod.Labels))}
 	if s.held.Matches(labels.Set(pod.Labels)) {
-		facts.Hold = fmt.Sprintf("it matches %q", s.Hold)
+		facts.Hold = fmt.Sprintf("it matches %q", s.held)
 	}
 	return facts
 }
