@@ -22,7 +22,8 @@ spec:
       priorityClassName: system-cluster-critical
       containers:
       - name: kubeplan-controllers
-        image: kubeplan-controllers # see the Dockerfile
+        image: kubeplan-controllers:dev
+        imagePullPolicy: IfNotPresent
         args: []
         ports: [{name: metrics, containerPort: 8080}]
         # /healthz fails if one kind has stopped. A restart would interrupt the other kinds, too.

@@ -20,7 +20,8 @@ spec:
       serviceAccountName: kubeplan-steer
       containers:
       - name: kubeplan-steer
-        image: kubeplan-controllers # see the Dockerfile
+        image: kubeplan-controllers:dev
+        imagePullPolicy: IfNotPresent
         args: [--steer, --leader-elect-resource-namespace=kubeplan]
         ports: [{name: metrics, containerPort: 8080}]
         livenessProbe: {httpGet: {path: /healthz, port: 8081}}
@@ -49,6 +50,9 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch, delete]
+- apiGroups: [""] # only for annotations with evict: true
+  resources: [pods/eviction]
+  verbs: [create]
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
