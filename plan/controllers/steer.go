@@ -9,13 +9,10 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubeplan/kubeplan/plan"
-	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
@@ -31,6 +28,18 @@ type Application struct {
 	Facts          func(*corev1.Pod) statefulset.PodFacts
 	MaxUnavailable int
 	BrokenAfter    time.Duration
+	Pause          string
+	// Veto runs between the last read and the deletion, so it must not block.
+	Veto func(pod *corev1.Pod, down []*corev1.Pod) string
+	// Evict evicts working pods instead of deleting them. With a PodDisruptionBudget, the API server
+	// then keeps a drain and the update from taking a pod each at the same moment. A refusal is a
+	// Wait of the type [plan.WaitDisruptionBudget]. A pod that is not ready, Behind or Unknown is
+	// still deleted, so that the budget does not block its fix. Evict needs the permission to create
+	// pods/eviction.
+	//
+	// Known limitation: if a pod changes between the last read and its eviction, the pod stays, but
+	// Kubernetes charges the budget for two minutes. The update waits for that long.
+	Evict bool
 }
 
 // Clients is the part of a manager that [Steer] uses. The reader must have no cache. In a test, one
@@ -74,8 +83,11 @@ const steerInterval = 5 * time.Second
 //
 // Steer reads the StatefulSets from the API server, so it never reports an old spec as done. It
 // reads the pods from the cache. Before it deletes a pod or names a held one, it reads everything
-// again from the API server. It keeps no state, so the operator may restart at any time. Two calls
-// for one application must not run at the same time: use leader election.
+// again from the API server, asks Facts, and reads once more. So a pod that fails while Facts waits
+// for an answer counts as down.
+//
+// Steer keeps no state, so the operator may restart at any time. Two calls for one application must
+// not run at the same time: use leader election.
 //
 // It needs the permissions to get StatefulSets, and to list, watch and delete pods.
 func Steer(ctx context.Context, clients Clients, app Application) (Steered, error) {
@@ -89,10 +101,13 @@ func Steer(ctx context.Context, clients Clients, app Application) (Steered, erro
 		return app.read(ctx, clients.GetAPIReader())
 	}
 	next, err := nextStep(ctx, clients, read, read)
+	if err == nil && app.Facts != nil && slices.ContainsFunc(next.Actions, hasConsequences) {
+		next, err = next.confirm(ctx, read, clients.GetAPIReader())
+	}
 	if err != nil {
 		return Steered{}, err
 	}
-	done, err := next.carryOut(ctx, clients.GetClient())
+	done, err := next.carryOut(ctx, clients.GetClient(), app.Evict)
 	steered := Steered{Plan: done, Done: len(next.Actions) == 0}
 	if err != nil || steered.Done {
 		return steered, err
@@ -104,7 +119,10 @@ func Steer(ctx context.Context, clients Clients, app Application) (Steered, erro
 
 // read returns the application without its pods.
 func (app Application) read(ctx context.Context, reader client.Reader) (statefulset.Application, error) {
-	read := statefulset.Application{Facts: app.Facts, MaxUnavailable: app.MaxUnavailable, BrokenAfter: app.BrokenAfter}
+	read := statefulset.Application{
+		Facts: app.Facts, Veto: app.Veto,
+		MaxUnavailable: app.MaxUnavailable, BrokenAfter: app.BrokenAfter, Pause: app.Pause,
+	}
 	for _, name := range app.StatefulSets {
 		set := &appsv1.StatefulSet{}
 		if err := reader.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: name}, set); err != nil {
@@ -119,7 +137,8 @@ func (app Application) read(ctx context.Context, reader client.Reader) (stateful
 type steeringStep struct {
 	plan.Result
 	app   statefulset.Application
-	holds map[*corev1.Pod]string // as Facts has answered for this plan
+	pods  map[string]*corev1.Pod          // by name
+	facts map[string]statefulset.PodFacts // as Facts has answered for this plan, by the name of the pod
 }
 
 // readSets returns an application without its pods.
@@ -145,8 +164,69 @@ const cacheTimeout = 5 * time.Second
 // needsLiveRead reports whether an action must not come from a cache. That includes the wait for a
 // missing pod: a cache with a label filter may never show the pod.
 func needsLiveRead(action plan.Action) bool {
+	wait, _ := action.(plan.Wait)
+	return hasConsequences(action) || wait.For == plan.WaitController
+}
+
+// hasConsequences reports whether an action deletes a pod, or may start a switchover.
+func hasConsequences(action plan.Action) bool {
 	wait, isWait := action.(plan.Wait)
-	return !isWait || wait.For == plan.WaitPodHeld || wait.For == plan.WaitController
+	return !isWait || wait.For == plan.WaitPodHeld
+}
+
+// confirm reads everything again, and plans with the answers that Facts has given for s. Facts may
+// have taken seconds, in which a drain can evict a pod.
+func (s steeringStep) confirm(ctx context.Context, sets readSets, live client.Reader) (steeringStep, error) {
+	withAnswers := func(ctx context.Context) (statefulset.Application, error) {
+		app, err := sets(ctx)
+		app.Facts = s.earlierFacts
+		return app, err
+	}
+	next, err := planStep(ctx, withAnswers, live)
+	if err != nil {
+		return steeringStep{}, err
+	}
+	for _, action := range next.Actions {
+		deletion, isDeletion := action.(plan.Delete)
+		if !isDeletion {
+			continue
+		}
+		// Facts has to have seen this version of the pod: it may have got a label that holds it.
+		pod := next.pods[deletion.Object.Name]
+		if !s.hasAsked(pod) || s.pods[pod.Name].ResourceVersion != pod.ResourceVersion {
+			next.Result = waitForChangedPod(deletion.Object)
+			break
+		}
+	}
+	return next, nil
+}
+
+// earlierFacts returns the facts of s for a later version of a pod. They do not describe a pod that
+// was replaced, or that has become ready since.
+func (s steeringStep) earlierFacts(pod *corev1.Pod) statefulset.PodFacts {
+	if !s.hasAsked(pod) {
+		return statefulset.PodFacts{Unknown: true}
+	}
+	facts := s.facts[pod.Name]
+	before, now := readiness(s.pods[pod.Name]), readiness(pod)
+	if before.Status != now.Status || !before.LastTransitionTime.Equal(&now.LastTransitionTime) {
+		facts.Unknown = true
+	}
+	return facts
+}
+
+func (s steeringStep) hasAsked(pod *corev1.Pod) bool {
+	_, found := s.facts[pod.Name]
+	return found && s.pods[pod.Name].UID == pod.UID
+}
+
+func readiness(pod *corev1.Pod) corev1.PodCondition {
+	for _, condition := range pod.Status.Conditions {
+		if condition.Type == corev1.PodReady {
+			return condition
+		}
+	}
+	return corev1.PodCondition{}
 }
 
 // planStep reads the StatefulSets first. In the other order, the pods could be older than the
@@ -160,19 +240,20 @@ func planStep(ctx context.Context, sets readSets, pods client.Reader) (steeringS
 		return steeringStep{}, err
 	}
 	app.Now = time.Now()
-	holds := map[*corev1.Pod]string{}
+	step := steeringStep{app: app, pods: map[string]*corev1.Pod{}, facts: map[string]statefulset.PodFacts{}}
+	for _, pod := range app.Pods {
+		step.pods[pod.Name] = pod
+	}
 	if ask := app.Facts; ask != nil {
 		app.Facts = func(pod *corev1.Pod) statefulset.PodFacts {
-			facts := ask(pod)
-			holds[pod] = facts.Hold
-			return facts
+			step.facts[pod.Name] = ask(pod)
+			return step.facts[pod.Name]
 		}
 	}
-	result, err := statefulset.Steer(app)
-	if err != nil {
+	if step.Result, err = statefulset.Steer(app); err != nil {
 		return steeringStep{}, invalidError{err}
 	}
-	return steeringStep{result, app, holds}, nil
+	return step, nil
 }
 
 // invalidError is a mistake in the StatefulSets or their settings. Another attempt does not help.
@@ -219,46 +300,22 @@ func pointersTo[T any](items []T) []*T {
 	return pointers
 }
 
-// afterConflict is when to plan again if a pod has changed between the plan and its deletion.
-const afterConflict = 200 * time.Millisecond
-
-// carryOut deletes the pods, and returns the plan without the deletions that have not happened. It
-// stops at the first one that fails, because the plan was made for pods that are different now.
-func (s steeringStep) carryOut(ctx context.Context, c client.Client) (plan.Result, error) {
-	done := plan.Result{Wake: s.Wake, Events: s.Events}
-	for _, action := range s.Actions {
-		if _, isWait := action.(plan.Wait); !isWait {
-			_, err := apicalls.Send(ctx, c, action)
-			if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
-				done.Wake = time.Now().Add(afterConflict)
-				done.Actions = append(done.Actions, plan.Wait{
-					For: plan.WaitController, Object: action.Target(),
-					Reason: fmt.Sprintf("pod %s has changed before its deletion", action.Target().Name),
-				})
-				return done, nil
-			}
-			if err != nil {
-				return done, fmt.Errorf("delete pod %s: %w", action.Target().Name, err)
-			}
-			log.FromContext(ctx).Info(action.String())
-		}
-		done.Actions = append(done.Actions, action)
+// carryOut deletes the pods of the plan. With evict, it evicts those that work.
+func (s steeringStep) carryOut(ctx context.Context, c client.Client, evict bool) (plan.Result, error) {
+	toEvict := map[string]bool{}
+	for name, pod := range s.pods {
+		works := readiness(pod).Status == corev1.ConditionTrue && !s.facts[name].Behind && !s.facts[name].Unknown
+		toEvict[name] = evict && works
 	}
-	return done, nil
+	return deletePods(ctx, c, s.Result, toEvict)
 }
 
 // heldPods returns the pods that a Wait names as held.
 func (s steeringStep) heldPods() (held []HeldPod) {
 	for _, action := range s.Actions {
 		if wait, isWait := action.(plan.Wait); isWait && wait.For == plan.WaitPodHeld {
-			pod := s.pod(wait.Object.Name)
-			held = append(held, HeldPod{pod, s.holds[pod]})
+			held = append(held, HeldPod{s.pods[wait.Object.Name], s.facts[wait.Object.Name].Hold})
 		}
 	}
 	return held
-}
-
-// pod returns a pod that the plan names.
-func (s steeringStep) pod(name string) *corev1.Pod {
-	return s.app.Pods[slices.IndexFunc(s.app.Pods, func(pod *corev1.Pod) bool { return pod.Name == name })]
 }

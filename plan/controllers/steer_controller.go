@@ -12,16 +12,17 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/tools/record"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
+
+// steerName names the controller, and the source of its events.
+const steerName = "kubeplan-steer"
 
 // addSteering adds the controller for the StatefulSets that have workloads.SteerAnnotation.
 func addSteering(mgr ctrl.Manager, options Options) error {
@@ -36,13 +37,13 @@ func addSteering(mgr ctrl.Manager, options Options) error {
 	if err := checkSteeringPermissions(clients, options.DryRun); err != nil {
 		return err
 	}
-	s := &steerer{clients: mgr, dryRun: options.DryRun, reported: map[client.ObjectKey][]plan.Event{}}
-	if s.events, err = newRecorder(mgr, clients, "kubeplan-steer"); err != nil {
+	s := &steerer{clients: mgr, dryRun: options.DryRun}
+	if s.reporter, err = newSteerReporter(mgr, clients, "StatefulSet", options.DryRun); err != nil {
 		return err
 	}
 	// There is one worker. Two workers could plan the same group for two of its sets, and each
 	// would delete a pod.
-	return ctrl.NewControllerManagedBy(mgr).Named("kubeplan-steer").
+	return ctrl.NewControllerManagedBy(mgr).Named(steerName).
 		For(&appsv1.StatefulSet{}).Owns(&corev1.Pod{}).
 		WithOptions(controller.Options{
 			MaxConcurrentReconciles: 1,
@@ -74,12 +75,9 @@ func checkSteeringPermissions(clients kubernetes.Interface, dryRun bool) error {
 
 // steerer steers the group of a StatefulSet whenever the set or one of its pods changes.
 type steerer struct {
-	clients Clients
-	events  record.EventRecorder
-	dryRun  bool
-	// reported has the lasting states of each set that were last reported, so that each plan does
-	// not report them again.
-	reported map[client.ObjectKey][]plan.Event
+	clients  Clients
+	reporter *steerReporter
+	dryRun   bool
 }
 
 // groupInterval is when to look at an unfinished group again. No event reaches the other members
@@ -94,39 +92,58 @@ func (s *steerer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 	set := &appsv1.StatefulSet{}
 	err := s.clients.GetClient().Get(ctx, request.NamespacedName, set)
 	if apierrors.IsNotFound(err) || err == nil && !metav1.HasAnnotation(set.ObjectMeta, workloads.SteerAnnotation) {
-		delete(s.reported, request.NamespacedName)
+		s.reporter.forget(request.NamespacedName)
 		return ctrl.Result{}, nil
 	}
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 
+	// The facts of an annotation are labels of the listed pods, so the plan needs no confirmation.
 	next, err := nextStep(ctx, s.clients, groupOf(set, s.clients.GetClient()), groupOf(set, s.clients.GetAPIReader()))
 	switch {
 	case errors.Is(err, errNotSteered):
 		return ctrl.Result{}, nil
 	case errors.As(err, new(invalidError)):
-		s.report(ctx, set, plan.Warning("InvalidSteering", "no pod is deleted: %s", err))
+		s.reporter.report(ctx, set, steerOutcome{err: err}, time.Now())
 		return ctrl.Result{RequeueAfter: groupInterval}, nil
 	case err != nil:
 		return ctrl.Result{}, err
 	}
 
+	options := workloads.SteerOptionsOf(next.app.StatefulSets[0]) // all members have the same
 	done := next.Result
 	if !s.dryRun {
-		done, err = next.carryOut(ctx, s.clients.GetClient())
+		done, err = next.carryOut(ctx, s.clients.GetClient(), options.Evict)
 	}
+	if options.UpdateLast != "" && next.updatesWithoutLeader() {
+		done.Events = append(done.Events, plan.Warning("NoLeader",
+			"updateLast %q matches no pod, so the leader may be replaced first: check the selector", options.UpdateLast))
+	}
+	wake := plan.Earliest(done.Wake, time.Now().Add(groupInterval))
 	for _, member := range next.app.StatefulSets {
-		s.report(ctx, member, s.eventsOf(member, next, done)...)
+		owns := func(pod plan.Ref) bool { return metav1.IsControlledBy(next.pods[pod.Name], member) }
+		again := s.reporter.report(ctx, member, steerOutcome{done: done, err: err, owns: owns}, time.Now())
+		wake = plan.Earliest(wake, again)
 	}
-	switch {
-	case err != nil:
-		s.events.Event(set, corev1.EventTypeWarning, "FailedDelete", err.Error())
+	if err != nil || len(next.Actions) == 0 {
 		return ctrl.Result{}, err
-	case len(next.Actions) == 0:
-		return ctrl.Result{}, nil
 	}
-	return requeueAt(plan.Earliest(done.Wake, time.Now().Add(groupInterval))), nil
+	return requeueAt(wake), nil
+}
+
+// updatesWithoutLeader reports whether a pod is outdated while no pod is a leader.
+func (s steeringStep) updatesWithoutLeader() bool {
+	hasOutdated := false
+	for name, facts := range s.facts {
+		if facts.Leader {
+			return false
+		}
+		revision := s.pods[name].Labels[appsv1.StatefulSetRevisionLabel]
+		isWanted := func(set *appsv1.StatefulSet) bool { return set.Status.UpdateRevision == revision }
+		hasOutdated = hasOutdated || !slices.ContainsFunc(s.app.StatefulSets, isWanted)
+	}
+	return hasOutdated
 }
 
 // groupOf reads the group of a set. The annotations are read again, too: a hold that somebody has
@@ -148,48 +165,4 @@ func groupOf(set *appsv1.StatefulSet, reader client.Reader) readSets {
 		}
 		return app, nil
 	}
-}
-
-// eventsOf returns the events about the deleted and the held pods of one member.
-func (s *steerer) eventsOf(member *appsv1.StatefulSet, next steeringStep, done plan.Result) (events []plan.Event) {
-	isOwn := func(pod plan.Ref) bool { return metav1.IsControlledBy(next.pod(pod.Name), member) }
-	for _, action := range done.Actions {
-		switch a := action.(type) {
-		case plan.Delete:
-			if isOwn(a.Object) {
-				events = append(events, plan.Normal(reasonDeleted, "delete Pod %s: %s", a.Object.Name, a.Reason))
-			}
-		case plan.Wait:
-			if a.For == plan.WaitPodHeld && isOwn(a.Object) {
-				events = append(events, plan.Normal("PodHeld", "%s", a.Reason))
-			}
-			if a.For == plan.WaitPerson && isOwn(a.Object) {
-				events = append(events, plan.Warning("ManualActionRequired", "%s", a.Reason))
-			}
-		}
-	}
-	return events
-}
-
-const reasonDeleted = "SteeredDelete"
-
-// report records the events of a set that are new. A dry run only logs them.
-func (s *steerer) report(ctx context.Context, set *appsv1.StatefulSet, events ...plan.Event) {
-	key := client.ObjectKeyFromObject(set)
-	for _, event := range events {
-		isDeletion := event.Reason == reasonDeleted
-		switch {
-		case isDeletion && !s.dryRun: // it is in the log already
-		case slices.Contains(s.reported[key], event):
-			continue
-		case isDeletion:
-			log.FromContext(ctx).Info("would " + event.Message)
-		default:
-			log.FromContext(ctx).Info(event.Message)
-		}
-		if !s.dryRun {
-			s.events.Event(set, event.Type, event.Reason, event.Message)
-		}
-	}
-	s.reported[key] = events
 }

@@ -3,6 +3,9 @@ package controllers_test
 import (
 	"fmt"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +17,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -32,7 +36,7 @@ func TestSteerBesideKubernetes(t *testing.T) {
 	program := buildProgram(t)
 	c := testenv.Start(t)
 	c.AddNodes(3, map[string]components.Behavior{"slow:2": images["slow:2"], "bad:2": {NeverReady: true}})
-	c.RunKubernetes("statefulset-controller")
+	c.RunKubernetes("statefulset-controller", "disruption-controller")
 	user := c.User("system:serviceaccount:kubeplan:kubeplan-steer")
 
 	err := controllers.AddToManager(emptyManager(t, user.Config()), controllers.Options{Steer: true})
@@ -130,6 +134,63 @@ func TestSteerBesideKubernetes(t *testing.T) {
 		updated(t, c, pair[0], "slow:2")
 	})
 
+	t.Run("members that are written one by one, and one that is missing", func(t *testing.T) {
+		const settings = "members: [ring-west, ring-east], updateLast: active"
+		sets := steeredSets(t, c, "{"+settings+"}", 1, "ring-west")
+		awaitEvent(t, c, "ring-west", "InvalidSteering", "StatefulSet ring-east is missing")
+		sets = append(sets, steeredSets(t, c, "{paused: true, "+settings+"}", 1, "ring-east")...)
+		history := watchPods(t, c, "ring-")
+		setImage(t, c, sets[0], "slow:2")
+		awaitEvent(t, c, "ring-west", "Paused", "ring-east")
+		awaitEvent(t, c, "ring-west", "NoLeader", `"active" matches no pod`)
+		labelPod(t, c, "ring-west-0", `{"active":"true"}`)
+		setImage(t, c, sets[1], "slow:2")
+		annotate(t, c, "{"+settings+"}", sets[1])
+		history.expect(t, 1, "ring-east-0 ring-west-0")
+	})
+
+	t.Run("a budget that refuses the eviction", func(t *testing.T) {
+		set := steeredSets(t, c, "{evict: true}", 2, "guarded")[0]
+		budget := addBudget(t, c, "guarded", 0)
+		history := watchPods(t, c, "guarded-")
+		setImage(t, c, set, "slow:2")
+		awaitEvent(t, c, "guarded", "EvictionBlocked", "budget guarded")
+		history.expect(t, 0, "")
+		patch(t, c, budget, `{"spec":{"maxUnavailable":1}}`)
+		history.expect(t, 1, "guarded-1 guarded-0")
+	})
+
+	t.Run("the YAML of the manual, for an existing StatefulSet", func(t *testing.T) {
+		manual, err := os.ReadFile("../../docs/steering.md")
+		if err != nil {
+			t.Fatal(err)
+		}
+		snippet := string(regexp.MustCompile("```yaml\n([^`]*)").FindSubmatch(manual)[1])
+		set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "manual"}}
+		set.Spec.Replicas = new(int32(1))
+		kubeconfig, cache := c.Kubeconfig(), t.TempDir()
+		apply := func(text, image string) {
+			complete := strings.NewReplacer(
+				"metadata:\n", "apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: manual\n",
+				"spec:\n", `spec:
+  selector: {matchLabels: {app: manual}}
+  template:
+    metadata: {labels: {app: manual}}
+    spec: {containers: [{name: main, image: "`+image+`"}]}
+`)
+			kubectl := exec.Command(filepath.Join(c.Programs(), "kubectl"),
+				"--kubeconfig", kubeconfig, "--cache-dir", cache, "apply", "-f", "-")
+			kubectl.Stdin = strings.NewReader(complete.Replace(text))
+			if output, err := kubectl.CombinedOutput(); err != nil {
+				t.Fatalf("%v: %s", err, output)
+			}
+			updated(t, c, set, image)
+		}
+		apply("metadata:\nspec:\n", "server:1")
+		apply(snippet, "slow:2")
+		awaitEvent(t, c, "manual", "SteeredDelete", "manual-0")
+	})
+
 	t.Run("a broken pod that may own its claims", func(t *testing.T) {
 		set := c.Apply(t, `
 apiVersion: apps/v1
@@ -179,6 +240,26 @@ spec:
 		updated(t, c, set, "server:1")
 	}
 	return sets
+}
+
+// addBudget creates a PodDisruptionBudget for the ready pods of a set, and waits for its status.
+func addBudget(t *testing.T, c *testenv.Cluster, set string, maxUnavailable int32) client.Object {
+	t.Helper()
+	budget := c.Apply(t, fmt.Sprintf(`
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: %s}
+spec: {maxUnavailable: %d, selector: {matchLabels: {app: %[1]s}}}
+`, set, maxUnavailable))[0]
+	testenv.Eventually(t, func() string {
+		stored := &policyv1.PodDisruptionBudget{}
+		err := c.Get(t.Context(), client.ObjectKeyFromObject(budget), stored)
+		if stored.Status.ExpectedPods == 0 || stored.Status.DisruptionsAllowed != maxUnavailable {
+			return fmt.Sprintf("the budget has the status %+v (%v)", stored.Status, err)
+		}
+		return ""
+	})
+	return budget
 }
 
 func annotate(t *testing.T, c *testenv.Cluster, annotation string, sets ...*appsv1.StatefulSet) {

@@ -11,6 +11,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
@@ -137,6 +139,99 @@ func TestSteerKeepsAPodThatHasJustBecomeTheLeader(t *testing.T) {
 	}
 	if steered.Done || !steered.Plan.Empty() || len(steered.Plan.Actions) == 0 || steered.RequeueAfter == 0 {
 		t.Errorf("got %+v, want a Wait and another call", steered)
+	}
+}
+
+// Facts may take seconds. Each case changes a pod during the last call of Facts.
+func TestSteerSeesWhatHappensDuringFacts(t *testing.T) {
+	evict := func(store client.Client, pod *corev1.Pod) error { return store.Delete(t.Context(), pod) }
+	replace := func(store client.Client, pod *corev1.Pod) error {
+		err := evict(store, pod)
+		pod.UID, pod.ResourceVersion = "another", ""
+		return errors.Join(err, store.Create(t.Context(), pod))
+	}
+	restart := func(store client.Client, pod *corev1.Pod) error {
+		pod.Status.Conditions[0].LastTransitionTime.Time = time.Now().Add(-time.Second)
+		return store.Status().Update(t.Context(), pod)
+	}
+	label := func(store client.Client, pod *corev1.Pod) error {
+		pod.Labels["backup"] = "running"
+		return store.Update(t.Context(), pod)
+	}
+	for name, test := range map[string]struct {
+		pods, changed string
+		change        func(client.Client, *corev1.Pod) error
+		remaining     string
+	}{
+		"another pod is evicted":      {pods: "ooo", changed: "db-0", change: evict, remaining: "12"},
+		"another pod is replaced":     {pods: "ooo", changed: "db-0", change: replace, remaining: "012"},
+		"another pod restarts":        {pods: "ooo", changed: "db-0", change: restart, remaining: "012"},
+		"another pod gets a label":    {pods: "ooo", changed: "db-0", change: label, remaining: "01"},
+		"the next pod gets a label":   {pods: "ooo", changed: "db-2", change: label, remaining: "012"},
+		"no switchover without a pod": {pods: "nnL", changed: "db-0", change: evict, remaining: "12"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			clients, app, calls := withCache(test.pods, test.pods), heldLeader, 0
+			app.Facts = func(pod *corev1.Pod) statefulset.PodFacts {
+				if pod.Name == test.changed {
+					if calls++; calls == 2 {
+						if err := test.change(clients.live, pod.DeepCopy()); err != nil {
+							t.Fatal(err)
+						}
+					}
+				}
+				return heldLeader.Facts(pod)
+			}
+			steered, err := controllers.Steer(t.Context(), clients, app)
+			if remaining := remainingPods(t, clients.live); err != nil || remaining != test.remaining {
+				t.Errorf("pods %s remain (%v), want %s", remaining, err, test.remaining)
+			}
+			if calls != 2 || steered.Done || len(steered.Held) > 0 {
+				t.Errorf("after %d calls of Facts for the pod, got %+v", calls, steered)
+			}
+		})
+	}
+}
+
+// db-2 and db-1 work, and db-0 is behind. All three fit into MaxUnavailable.
+func TestSteerWaitsForARefusedEviction(t *testing.T) {
+	clients := withCache("ooo", "ooo")
+	var requests []string
+	clients.calls.SubResourceCreate = func(
+		_ context.Context, _ client.Client, _ string, _, body client.Object, _ ...client.SubResourceCreateOption,
+	) error {
+		required := body.(*policyv1.Eviction).DeleteOptions.Preconditions
+		requests = append(requests, fmt.Sprintf("%s at %s", *required.UID, *required.ResourceVersion))
+		return apierrors.NewTooManyRequests("the budget is used up", 0)
+	}
+	steered, err := controllers.Steer(t.Context(), clients, controllers.Application{
+		Namespace: "shop", StatefulSets: []string{"db"}, MaxUnavailable: 3, Evict: true,
+		Facts: func(pod *corev1.Pod) statefulset.PodFacts { return statefulset.PodFacts{Behind: pod.Name == "db-0"} },
+	})
+	if want := []string{"db-2 at 999"}; err != nil || !slices.Equal(requests, want) {
+		t.Errorf("the evictions are %q (%v), want %q", requests, err, want)
+	}
+	if remaining := remainingPods(t, clients.live); remaining != "12" {
+		t.Errorf("pods %s remain, want 12", remaining)
+	}
+	waitsForBudget := slices.ContainsFunc(steered.Plan.Actions, func(action plan.Action) bool {
+		wait, _ := action.(plan.Wait)
+		return wait.For == plan.WaitDisruptionBudget && strings.Contains(wait.Reason, "used up")
+	})
+	if !waitsForBudget || steered.Done || steered.RequeueAfter == 0 {
+		t.Errorf("got %+v, want a Wait for the budget and another call", steered)
+	}
+}
+
+func TestSteerPassesOnPauseAndVeto(t *testing.T) {
+	paused, vetoed := heldLeader, heldLeader
+	paused.Pause = "not now"
+	vetoed.Veto = func(*corev1.Pod, []*corev1.Pod) string { return "not now" }
+	for _, app := range []controllers.Application{paused, vetoed} {
+		steered, err := controllers.Steer(t.Context(), withCache("ooo", "ooo"), app)
+		if err != nil || steered.Done || !strings.Contains(fmt.Sprint(steered.Plan.Actions), "not now") {
+			t.Errorf("got %+v (%v), want a Wait", steered, err)
+		}
 	}
 }
 

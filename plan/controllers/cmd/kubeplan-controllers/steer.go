@@ -14,12 +14,14 @@ import (
 // would keep each other from running.
 const steerLease = "kubeplan-steer"
 
-// steerCache keeps only the pods of StatefulSets, which are few in most clusters.
+// steerCache keeps only the pods of StatefulSets, which are few in most clusters. The StatefulSets
+// keep their managedFields, because statefulset.Steer reads them.
 func steerCache() cache.Options {
 	ofStatefulSets, _ := labels.Parse(appsv1.StatefulSetPodNameLabel) // it is a valid key
 	return cache.Options{
-		DefaultTransform: cache.TransformStripManagedFields(),
-		ByObject:         map[client.Object]cache.ByObject{&corev1.Pod{}: {Label: ofStatefulSets}},
+		ByObject: map[client.Object]cache.ByObject{
+			&corev1.Pod{}: {Label: ofStatefulSets, Transform: cache.TransformStripManagedFields()},
+		},
 	}
 }
 

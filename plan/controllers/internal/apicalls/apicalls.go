@@ -110,7 +110,8 @@ func named(scheme *runtime.Scheme, ref plan.Ref) client.Object {
 	return obj
 }
 
-func remove(ctx context.Context, c client.Client, a plan.Delete, options []client.DeleteOption) error {
+// Preconditions returns the preconditions of a deletion, or nil.
+func Preconditions(a plan.Delete) *metav1.Preconditions {
 	var preconditions metav1.Preconditions
 	if a.Object.UID != "" { // the objects of a fake client may have none
 		preconditions.UID = &a.Object.UID
@@ -118,10 +119,14 @@ func remove(ctx context.Context, c client.Client, a plan.Delete, options []clien
 	if a.ResourceVersion != "" {
 		preconditions.ResourceVersion = &a.ResourceVersion
 	}
-	all := &client.DeleteOptions{}
-	if preconditions != (metav1.Preconditions{}) {
-		all.Preconditions = &preconditions
+	if preconditions == (metav1.Preconditions{}) {
+		return nil
 	}
+	return &preconditions
+}
+
+func remove(ctx context.Context, c client.Client, a plan.Delete, options []client.DeleteOption) error {
+	all := &client.DeleteOptions{Preconditions: Preconditions(a)}
 	if a.Propagation != "" {
 		all.PropagationPolicy = &a.Propagation
 	}
