@@ -2,7 +2,6 @@ package cronjob_test
 
 import (
 	"testing"
-	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 	"testing"
-	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"

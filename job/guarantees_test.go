@@ -3,7 +3,6 @@ package job_test
 import (
 	"testing"
 	"time"
-	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"

@@ -2,7 +2,6 @@ package job_test
 
 import (
 	"testing"
-	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 

@@ -2,7 +2,6 @@ package replicaset_test
 
 import (
 	"testing"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

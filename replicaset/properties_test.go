@@ -3,7 +3,6 @@ package replicaset_test
 import (
 	"math"
 	"testing"
-	_ "time/tzdata"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"

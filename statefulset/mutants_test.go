@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

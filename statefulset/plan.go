@@ -2,7 +2,6 @@ package statefulset
 
 import (
 	"time"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

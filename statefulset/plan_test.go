@@ -3,7 +3,6 @@ package statefulset_test
 import (
 	"math/rand/v2"
 	"testing"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

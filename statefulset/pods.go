@@ -3,7 +3,6 @@ package statefulset
 import (
 	"slices"
 	"strconv"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

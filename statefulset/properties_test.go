@@ -3,7 +3,6 @@ package statefulset_test
 import (
 	"math"
 	"testing"
-	_ "time/tzdata"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/plantest"

@@ -3,7 +3,6 @@ package statefulset
 import (
 	"cmp"
 	"slices"
-	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"

@@ -2,7 +2,6 @@ package statefulset_test
 
 import (
 	"testing"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 

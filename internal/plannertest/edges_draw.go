@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"reflect"
-	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 

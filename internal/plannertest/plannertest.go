@@ -19,7 +19,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"testing"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"testing"
-	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	_ "time/tzdata"
 
 	corev1 "k8s.io/api/core/v1"
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 

@@ -63,7 +63,3 @@
 // although they take several steps in Kubernetes. Package sim has all these steps, and [Together]
 // runs workloads of several kinds there.
 package plantest
-
-import (
-	_ "time/tzdata"
-)

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	_ "time/tzdata"
 
 	"pgregory.net/rapid"
 

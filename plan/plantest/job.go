@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	_ "time/tzdata"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"

@@ -1,8 +1,6 @@
 package plantest
 
 import (
-	_ "time/tzdata"
-
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"

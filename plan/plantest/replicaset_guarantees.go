@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"time"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

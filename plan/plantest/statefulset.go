@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

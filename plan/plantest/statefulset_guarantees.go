@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"time"
-	_ "time/tzdata"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	_ "time/tzdata"
-
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
