@@ -323,7 +323,8 @@ func (p planned) oneAtATime() error {
 
 // onlyBrokenPodsAreReplaced: while a pod is down, an OrderedReady update deletes only the pod that
 // blocks it, and only if ReplaceBrokenPods says so. That pod goes at once if it alone is to blame,
-// or if maxUnavailable allows it. Otherwise it goes after ten minutes.
+// if maxUnavailable allows it, or if it never ran and an updated pod works. Otherwise it goes after
+// ten minutes.
 func (p planned) onlyBrokenPodsAreReplaced() error {
 	first, blocker := p.firstDown()
 	if first < 0 || !p.isOrdered() || !p.is("RollingUpdate") {
@@ -339,7 +340,10 @@ func (p planned) onlyBrokenPodsAreReplaced() error {
 			maps.DeleteFunc(down, func(_ int, pod *corev1.Pod) bool { return pod == nil })
 		}
 		since := cmp.Or(pods.Condition(blocker, corev1.PodReady).LastTransitionTime.Time, blocker.CreationTimestamp.Time)
-		if broken := since.Add(10 * time.Minute); len(down) <= allowed || !p.Now.Before(broken) {
+		losesNothing := blocker.Status.Phase == corev1.PodPending && p.has(func(pod *corev1.Pod) bool {
+			return !p.isSurplus(pod) && !p.isOld(pod) && p.isAvailable(pod)
+		})
+		if broken := since.Add(10 * time.Minute); len(down) <= allowed || losesNothing || !p.Now.Before(broken) {
 			want = blocker
 		} else if p.Wake.IsZero() || p.Wake.After(broken) {
 			return fmt.Errorf("%s is broken at %v, and the plan wakes at %v", blocker.Name, broken, p.Wake)
