@@ -51,18 +51,51 @@ func (s steering) waitForPerson() plan.Result {
 	if len(down) == 0 {
 		return plan.Result{}
 	}
-	if at := s.stallsAt(s.lastStep()); at.After(s.now) {
+	cause, at := s.firstFailure(down)
+	if at.IsZero() {
+		cause, at = likeliestCause(down), s.stallsAt(s.lastStep())
+	}
+	if at.After(s.now) {
 		return plan.Result{Wake: at}
 	}
-	// The likeliest cause is a pod that does not terminate, then one that does not run, and then
-	// the newest pod. Other pods may be down only because they need that one.
-	cause := slices.MaxFunc(down, func(a, b member) int {
+	return s.askAbout(cause)
+}
+
+// firstFailure returns the first new pod that crashes or cannot start, and when it counts as broken.
+// That pod is reported even while other pods fail and recover: they may do so because of it.
+func (s steering) firstFailure(down []member) (first member, brokenAt time.Time) {
+	newestOutdated := s.newestOutdated()
+	for _, pod := range down {
+		isNew := s.zoneOf[pod.Pod].isUpdated(pod) && !pod.CreationTimestamp.Time.Before(newestOutdated)
+		fails := pods.IsActive(pod.Pod) && !pod.ready && pods.RunningSince(pod.Pod).IsZero()
+		at := pods.DownSince(pod.Pod).Add(s.brokenAfter)
+		if isNew && fails && (brokenAt.IsZero() || at.Before(brokenAt)) {
+			first, brokenAt = pod, at
+		}
+	}
+	return first, brokenAt
+}
+
+// likeliestCause prefers a pod that does not terminate, then one that does not run, and then the
+// newest pod. Other pods may be down only because they need that one.
+func likeliestCause(down []member) member {
+	return slices.MaxFunc(down, func(a, b member) int {
 		return cmp.Or(
 			pods.FalseFirst(a.DeletionTimestamp != nil, b.DeletionTimestamp != nil),
 			pods.FalseFirst(pods.RunningSince(a.Pod).IsZero(), pods.RunningSince(b.Pod).IsZero()),
 			a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
 	})
-	return plan.Result{Actions: []plan.Action{s.askAbout(cause)}}
+}
+
+// newestOutdated returns when the newest outdated pod was created. An updated pod that is older does
+// not come from this update, which may be a rollback.
+func (s steering) newestOutdated() (created time.Time) {
+	for _, z := range s.zones {
+		for _, pod := range z.outdated {
+			created = pods.Latest(created, pod.CreationTimestamp.Time)
+		}
+	}
+	return created
 }
 
 // lastStep returns when a pod was last created, or a StatefulSet was last edited. Without it, a pod
@@ -82,18 +115,16 @@ func (s steering) lastStep() (last time.Time) {
 }
 
 // askAbout tells a person what to do about a pod that blocks the update.
-func (s steering) askAbout(pod member) plan.Wait {
+func (s steering) askAbout(pod member) plan.Result {
 	z := s.zoneOf[pod.Pod]
 	kubectl := "kubectl -n " + cmp.Or(pod.Namespace, "default")
 	wait := s.waitForPod(z, pod)
 	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
-	// An outdated pod that is newer shows that this update is already a rollback.
-	isNewer := func(other podToDelete) bool { return other.CreationTimestamp.After(pod.CreationTimestamp.Time) }
 	switch {
 	case pod.DeletionTimestamp != nil:
 		advice = fmt.Sprintf("Check its node and its finalizers: %s get pod %s -o yaml", kubectl, pod.Name)
 	case z.isUpdated(pod):
-		if pod.revision != z.set.Status.CurrentRevision && !slices.ContainsFunc(z.outdated, isNewer) {
+		if pod.revision != z.set.Status.CurrentRevision && !pod.CreationTimestamp.Time.Before(s.newestOutdated()) {
 			advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: "+
 				"%s rollout undo statefulset/%s", kubectl, z.set.Name)
 		}
@@ -103,5 +134,5 @@ func (s steering) askAbout(pod member) plan.Wait {
 		wait.Delete = wait.Object
 	}
 	wait.For, wait.Reason = plan.WaitPerson, fmt.Sprintf("the update has stalled: %s. %s", wait.Reason, advice)
-	return wait
+	return plan.Result{Actions: []plan.Action{wait}}
 }
