@@ -49,6 +49,12 @@ func TestReplaceBrokenPods(t *testing.T) {
 		"it crashes":                          {updated(3).pod(0, young, notReadyFor(0), crashing(1)), 0},
 		"it never ran, and nor did another":   {besideBadPod(young, pending), 9 * minute},
 
+		"it never ran, and a new pod works": {updated(3).pod(0, young, pending).pod(1, isNew).pod(2, unready), 0},
+		"a new pod is between two crashes": {
+			updated(2).pod(0, old, notReadyFor(0)).pod(1, isNew, justRestarted), minute + 2*time.Second},
+		"it runs, and a new pod may need a quorum": {
+			updated(2).pod(0, old, unready, runningFor(time.Hour)).pod(1, isNew, young, unready, runningFor(minute)), 9 * minute},
+
 		"a short crash loop":       {besideBadPod(old, notReadyFor(0), crashing(5)), 10 * minute},
 		"a longer one":             {besideBadPod(old, notReadyFor(0), crashing(6)), 5 * minute},
 		"in a sidecar":             {besideBadPod(old, notReadyFor(0), crashing(1<<31-1), inInitContainer), 0},
@@ -66,5 +72,15 @@ func TestReplaceBrokenPods(t *testing.T) {
 		if is, wake := deletes(tt.after - 1); tt.after > 0 && (is || !wake.Equal(now.Add(tt.after))) {
 			t.Errorf("%s: just before %v, the pod is replaced (%t), or the plan wakes at %v", name, tt.after, is, wake)
 		}
+	}
+}
+
+func TestReplaceBrokenPodsSparesAPodThatStillRuns(t *testing.T) {
+	c := updated(2)
+	c.pod(0, startedAgo(2*time.Hour), notReadyFor(time.Hour), runningFor(2*time.Hour))
+	c.pod(1, c.runs("app:2"), startedAgo(time.Hour), unready, neverStarted)
+	result := c.plan(t, statefulset.Policy{ReplaceBrokenPods: true}).Result
+	if len(actionsOf[plan.Delete](result, "Pod")) > 0 || actionsOf[plan.Wait](result, "Pod")[0].For != plan.WaitPerson {
+		t.Errorf("got %v, want no deletion, and a request for a person", result.Actions)
 	}
 }

@@ -1,7 +1,9 @@
 package statefulset_test
 
 import (
-	"fmt"
+	"cmp"
+	"math/bits"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
+	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
@@ -18,41 +21,65 @@ import (
 // This file is a model of a steered application. A state is a small comparable value, so that a
 // search can visit millions. Each decision comes from the real code, with objects that are made from
 // the state: Steer decides for the operator, and Plan for the controller of Kubernetes.
-//
-// The operator follows the documentation of Steer. If the plan from its cache has work, it reads the
-// StatefulSets, reads the pods, and sends the deletions one by one. Anything can happen between
-// these steps. All facts are labels, so they change the resourceVersion.
 
 const (
 	slots        = 3 // the most pods of a zone
 	firstOrdinal = 9 // as text, 9 comes after 10 and 11
-	badTemplate  = 4 // the pods of the templates 1 to 3 become ready
 )
+
+// The templates. The pods of the first three become ready.
+const (
+	oldTemplate int8 = iota + 1
+	newTemplate
+	fixedTemplate
+	cannotStart
+	crashes
+	breaksSidecar
+	neverReady
+)
+
+var releases = []steertest.Release{
+	oldTemplate: steertest.Good, newTemplate: steertest.Good, fixedTemplate: steertest.Good,
+	cannotStart: steertest.CannotStart, crashes: steertest.Crashes,
+	breaksSidecar: steertest.BrokenSidecar, neverReady: steertest.NeverReady,
+}
 
 type phase int8
 
 const (
-	isMissing  phase = iota
-	isStarting       // has never been ready
-	isWorking
-	isBehind   // ready, and catches up
-	isSilent   // ready, and does not say whether it leads
-	isFlapping // has failed a probe, and will be ready again
-	isFailing  // will never be ready again
+	isMissing phase = iota
 	isTerminating
+
+	// In these pods, no container runs.
+	isStarting // has never run
+	isCrashing
+
+	// These pods run, and are not ready.
+	isFlapping // has failed a probe, and will be ready again
+	isSealed   // will never be ready again
+	awaitsQuorum
+	hasBrokenSidecar
+
+	// These pods are ready.
+	isWorking
+	isBehind
+	isSilent // does not say whether it leads
+	isBetweenCrashes
+	isEvicted // has no deletionTimestamp yet
 )
 
 type modelPod struct {
 	phase                phase
 	template             int8
+	born                 int8 // a newer pod has a higher number
 	leads, held, restart bool
-	isBroken             bool // it has not been ready for longer than BrokenAfter
+	isBroken             bool // it has been down for BrokenAfter
+	hasRunLong           bool // its main container has run for BrokenAfter
 }
 
-func (p modelPod) isReady() bool {
-	return p.phase == isWorking || p.phase == isBehind || p.phase == isSilent
-}
-func (p modelPod) isActive() bool  { return p.phase != isMissing && p.phase != isTerminating }
+func (p modelPod) isActive() bool  { return p.phase >= isStarting }
+func (p modelPod) runs() bool      { return p.phase >= isFlapping }
+func (p modelPod) isReady() bool   { return p.phase >= isWorking }
 func (p modelPod) isUnready() bool { return p.isActive() && !p.isReady() }
 
 type modelSet struct {
@@ -65,8 +92,9 @@ type modelSet struct {
 
 // objects are what the API server stores. The pod i belongs to the zone i/slots.
 type objects struct {
-	sets [2]modelSet
-	pods [2 * slots]modelPod
+	sets     [2]modelSet
+	pods     [2 * slots]modelPod
+	isPaused bool
 }
 
 func (o objects) inRange(i int) bool { return i%slots < int(o.sets[i/slots].replicas) }
@@ -76,10 +104,49 @@ func (o objects) isOutdated(i int) bool {
 	return o.inRange(i) && pod.isActive() && (pod.template != o.sets[i/slots].template || pod.restart)
 }
 
+// isUpdated reports whether the pod is active, in range, and not outdated.
+func (o objects) isUpdated(i int) bool {
+	return o.inRange(i) && o.pods[i].isActive() && !o.isOutdated(i)
+}
+
+func (o objects) outdated() podSet {
+	return o.where(func(i int, _ modelPod) bool { return o.isOutdated(i) })
+}
+
+// followers returns the outdated pods, except for the ready leaders.
+func (o objects) followers() podSet {
+	return o.outdated() &^ o.where(func(_ int, pod modelPod) bool { return pod.leads && pod.isReady() })
+}
+
+func (o objects) down() podSet {
+	return o.where(func(i int, pod modelPod) bool {
+		if pod.phase == isBetweenCrashes {
+			return o.isUpdated(i) && o.outdated() != 0
+		}
+		return o.inRange(i) && pod.phase != isWorking
+	})
+}
+
+func (o objects) isDone() bool {
+	surplus := o.where(func(i int, pod modelPod) bool { return !o.inRange(i) && pod.phase != isMissing })
+	return o.down()|o.outdated()|surplus == 0
+}
+
+// hasQuorum reports whether the database runs and can vote in more than half of the pods.
+func (o objects) hasQuorum() bool {
+	voters := o.where(func(_ int, pod modelPod) bool { return pod.runs() && pod.phase != isSealed })
+	return 2*voters.count() > int(o.sets[0].replicas+o.sets[1].replicas)
+}
+
 // podSet has one bit for each pod.
 type podSet uint8
 
 func (s podSet) has(i int) bool { return s&(1<<i) != 0 }
+
+func (s podSet) count() int { return bits.OnesCount8(uint8(s)) }
+
+// zoneOf returns all pods of the zone of a pod.
+func zoneOf(i int) podSet { return (1<<slots - 1) << (i / slots * slots) }
 
 func (o objects) where(test func(i int, pod modelPod) bool) (found podSet) {
 	for i, pod := range o.pods {
@@ -93,15 +160,16 @@ func (o objects) where(test func(i int, pod modelPod) bool) (found podSet) {
 // decision is a plan of Steer.
 type decision struct {
 	deletes, names podSet
-	asksFor        podSet // a person has to delete these pods
+	asksFor        podSet // a person has to look after these pods
 	needsVersion   bool   // the deletions have the resourceVersion as a precondition
 	isDone         bool
-	wakesLate      bool // it waits for a pod to count as broken
+	wakes          bool // the plan has a time Wake
 }
 
 type modelState struct {
 	objects
 	troubles int8 // how many may still happen
+	edits    int8 // how often a template has changed
 
 	// The operator.
 	cache       objects // if it is stale
@@ -117,40 +185,67 @@ type modelState struct {
 	takenDown   podSet // the pods that worked, or only flapped, until the operator deleted them
 }
 
-// model is an application, and the troubles that it can meet.
-type model struct {
-	zones          int
+// steeredScope is an application, and the troubles that it can meet.
+type steeredScope struct {
+	name string
+	// pods has a word for each zone, and a letter for each pod: o is old, n is new, and L is the old
+	// leader.
+	pods           string
+	from, to       int8 // the templates of the update, by default oldTemplate and newTemplate
 	ordered        bool
-	maxUnavailable int
+	maxUnavailable int  // 0 means 1
 	hasClaims      bool // with whenScaled: Delete. At the start, each pod owns its claims.
-	start          objects
-	troubles       string // the kinds, see addTroubles
+	hasShard       bool // see shard
+	needsQuorum    bool // a pod becomes ready only with a quorum
+	troubles       troubleKinds
+	depth, deep    int8 // the most troubles in the usual search, and in the deep search
+}
+
+// shard has the pods a-10 and a-11. A veto keeps one of them.
+const shard podSet = 0b110
+
+type model struct {
+	steeredScope
+	zones int
+	start objects
 
 	steer       func(statefulset.Application) (plan.Result, error)
 	trustsCache bool // a mistake: the operator does not read again
 
-	decisions map[objects]decision
-	reactions map[objects]reaction
+	decisions  map[objects]decision
+	reactions  map[objects]reaction
+	violations failures // those that have no history yet
 }
 
-// newModel begins with an update from the template 1 to 2. The pods are written as for application:
-// o is old, n is new, and L is the old leader. Kubernetes has not written a status yet.
-func newModel(pods string, ordered bool, maxUnavailable int, troubles string) *model {
+// newModel begins with an update. Kubernetes has not written a status yet.
+func newModel(scope steeredScope) *model {
 	m := &model{
-		ordered: ordered, maxUnavailable: maxUnavailable, troubles: troubles, steer: statefulset.Steer,
-		decisions: map[objects]decision{}, reactions: map[objects]reaction{},
+		steeredScope: scope, steer: statefulset.Steer,
+		decisions: map[objects]decision{}, reactions: map[objects]reaction{}, violations: failures{},
 	}
-	for z, word := range strings.Fields(pods) {
+	m.from, m.to, m.maxUnavailable = cmp.Or(m.from, oldTemplate), cmp.Or(m.to, newTemplate), cmp.Or(m.maxUnavailable, 1)
+	for z, word := range strings.Fields(scope.pods) {
 		m.zones++
-		m.start.sets[z] = modelSet{template: 2, replicas: int8(len(word))}
+		m.start.sets[z] = modelSet{template: m.to, replicas: int8(len(word))}
 		for i, letter := range word {
-			m.start.pods[z*slots+i] = modelPod{phase: isWorking, template: 1, leads: letter == 'L'}
+			pod := modelPod{template: m.from, leads: letter == 'L', hasRunLong: true}
 			if letter == 'n' {
-				m.start.pods[z*slots+i].template = 2
+				pod.template = m.to
 			}
+			pod.phase = firstPhases[releases[pod.template]]
+			m.start.pods[z*slots+i] = pod
 		}
 	}
 	return m
+}
+
+// firstPhases says what becomes of a pod that starts.
+var firstPhases = map[steertest.Release]phase{
+	steertest.Good:          isWorking,
+	steertest.CannotStart:   isStarting,
+	steertest.Crashes:       isBetweenCrashes,
+	steertest.BrokenSidecar: hasBrokenSidecar,
+	steertest.NeverReady:    isSealed,
 }
 
 var modelPodNames = []string{"a-9", "a-10", "a-11", "b-9", "b-10", "b-11"}
@@ -159,10 +254,10 @@ func bitOf(name string) podSet {
 	return objects{}.where(func(i int, _ modelPod) bool { return modelPodNames[i] == name })
 }
 
-// build makes the real objects of a zone.
-func (m *model) build(o objects, z int) (sts *appsv1.StatefulSet, pods []*corev1.Pod) {
+// buildSet makes the real StatefulSet of a zone.
+func (m *model) buildSet(o objects, z int) *appsv1.StatefulSet {
 	set := o.sets[z]
-	sts = steeredSet(string(rune('a'+z)), int(set.replicas), start(firstOrdinal))
+	sts := steeredSet(string(rune('a'+z)), int(set.replicas), start(firstOrdinal))
 	sts.Spec.Template = modelTemplate(set.template)
 	if !m.ordered {
 		parallel(sts)
@@ -176,58 +271,117 @@ func (m *model) build(o objects, z int) (sts *appsv1.StatefulSet, pods []*corev1
 	sts.Status.UpdateRevision = revisionNames[set.updateRevision]
 	sts.Status.Replicas, sts.Status.AvailableReplicas = int32(set.counted), int32(set.available)
 	sts.Status.UpdatedReplicas = int32(set.updated)
-	for i, p := range o.pods[z*slots:][:slots] {
-		letter := map[phase]rune{isStarting: 'p', isWorking: 'o', isBehind: 'b', isFlapping: 'x', isFailing: 'x',
-			isTerminating: 't', isSilent: 'u'}[p.phase]
-		if p.isBroken {
-			letter = 'X'
-		}
-		if p.phase == isMissing {
-			continue
-		}
-		pod := steeredPod(sts, i, letter)
-		pod.Labels[appsv1.StatefulSetRevisionLabel] = revisionNames[p.template]
-		pod.Labels["facts"] = fmt.Sprint("leads=", p.leads, " held=", p.held, " restart=", p.restart)
-		pods = append(pods, pod)
-	}
-	return sts, pods
+	return sts
 }
 
-var revisionNames = []string{"", "1", "2", "3", "4"}
+func (m *model) buildPods(o objects, z int) (pods []*corev1.Pod) {
+	sts := m.buildSet(o, z)
+	for i, p := range o.pods[z*slots:][:slots] {
+		if p.phase != isMissing {
+			pods = append(pods, p.build(sts, i))
+		}
+	}
+	return pods
+}
 
-func modelTemplate(number int8) (template corev1.PodTemplateSpec) {
-	template.Labels = map[string]string{"app": "db"}
-	template.Spec.Containers = []corev1.Container{{Name: "main", Image: revisionNames[number]}}
-	return template
+func (p modelPod) build(sts *appsv1.StatefulSet, slot int) *corev1.Pod {
+	pod := steeredPod(sts, slot, 'o')
+	pod.CreationTimestamp.Time = pod.CreationTimestamp.Add(time.Duration(p.born) * time.Minute)
+	p.label(pod)
+	if p.isBroken {
+		notReadyFor(time.Hour)(pod)
+	} else if p.isUnready() {
+		notReadyFor(time.Minute)(pod)
+	}
+	if p.hasRunLong {
+		runningFor(time.Hour)(pod)
+	} else {
+		runningFor(time.Minute)(pod)
+	}
+	if edit := statusOfPhase[p.phase]; edit != nil {
+		edit(pod)
+	}
+	return pod
+}
+
+var statusOfPhase = map[phase]func(*corev1.Pod){
+	isTerminating:    deleting,
+	isStarting:       neverStarted,
+	isCrashing:       crashing(2),
+	hasBrokenSidecar: crashingSidecar,
+	isBetweenCrashes: justRestarted,
+	isEvicted:        evictionGranted,
+}
+
+// label writes the revision and the facts into the labels of a pod.
+func (p modelPod) label(pod *corev1.Pod) {
+	pod.Labels = map[string]string{"app": "db", appsv1.StatefulSetRevisionLabel: revisionNames[p.template]}
+	for fact, isTrue := range map[string]bool{
+		"leads": p.leads && p.phase != isSilent, "held": p.held, "restart": p.restart,
+		"behind": p.phase == isBehind, "silent": p.phase == isSilent,
+	} {
+		if isTrue {
+			pod.Labels[fact] = "yes"
+		}
+	}
 }
 
 func modelFacts(pod *corev1.Pod) statefulset.PodFacts {
-	is := func(fact string) bool { return strings.Contains(pod.Labels["facts"], fact+"=true") }
-	facts := statefulset.PodFacts{Leader: is("leads"), Restart: is("restart"), Behind: pod.Labels["letter"] == "b"}
-	if pod.Labels["letter"] == "u" {
-		facts.Leader, facts.Unknown = false, true
+	is := func(fact string) bool { return pod.Labels[fact] != "" }
+	return statefulset.PodFacts{
+		Leader: is("leads"), Restart: is("restart"), Behind: is("behind"), Unknown: is("silent"), Hold: pod.Labels["held"],
 	}
-	if is("held") {
-		facts.Hold = "it is not prepared"
-	}
-	return facts
 }
 
-// decide asks Steer.
+func modelVeto(pod *corev1.Pod, down []*corev1.Pod) string {
+	isInShard := func(pod *corev1.Pod) bool { return bitOf(pod.Name)&shard != 0 }
+	if isInShard(pod) && slices.ContainsFunc(down, isInShard) {
+		return "it has the last replica"
+	}
+	return ""
+}
+
+var revisionNames = []string{"", "1", "2", "3", "4", "5", "6", "7"}
+
+func modelTemplate(number int8) (template corev1.PodTemplateSpec) {
+	template.Labels = map[string]string{"app": "db"}
+	template.Spec = releases[number].Spec()
+	return template
+}
+
+// decide asks Steer about a state, and judges the plan.
 func (m *model) decide(o objects) decision {
 	if d, isKnown := m.decisions[o]; isKnown {
 		return d
 	}
-	app := statefulset.Application{Now: now, Facts: modelFacts, MaxUnavailable: m.maxUnavailable}
+	var all []*corev1.Pod
 	for z := range m.zones {
-		sts, pods := m.build(o, z)
-		app.StatefulSets, app.Pods = append(app.StatefulSets, sts), append(app.Pods, pods...)
+		all = append(all, m.buildPods(o, z)...)
+	}
+	d, wake := m.ask(o, all, now)
+	d.wakes = !wake.IsZero()
+	m.judge(o, d)
+	m.decisions[o] = d
+	return d
+}
+
+// ask calls Steer with the StatefulSets of a state.
+func (m *model) ask(o objects, pods []*corev1.Pod, now time.Time) (d decision, wake time.Time) {
+	app := statefulset.Application{Now: now, Pods: pods, Facts: modelFacts, MaxUnavailable: m.maxUnavailable}
+	for z := range m.zones {
+		app.StatefulSets = append(app.StatefulSets, m.buildSet(o, z))
+	}
+	if o.isPaused {
+		app.Pause = "a user has said so"
+	}
+	if m.hasShard {
+		app.Veto = modelVeto
 	}
 	result, err := m.steer(app)
 	if err != nil {
 		panic(err)
 	}
-	d := decision{isDone: len(result.Actions) == 0, wakesLate: result.Wake.After(now.Add(time.Minute))}
+	d.isDone = len(result.Actions) == 0
 	for _, a := range result.Actions {
 		if deletion, is := a.(plan.Delete); is {
 			d.deletes |= bitOf(a.Target().Name)
@@ -238,8 +392,7 @@ func (m *model) decide(o objects) decision {
 			d.asksFor |= bitOf(a.Target().Name)
 		}
 	}
-	m.decisions[o] = d
-	return d
+	return d, result.Wake
 }
 
 // reaction is what the controller of Kubernetes does for one zone.
@@ -253,12 +406,19 @@ func (m *model) react(all objects, z int) reaction {
 	var o objects // without what Kubernetes does not see, so that few plans are needed
 	o.sets[z] = modelSet{template: all.sets[z].template, replicas: all.sets[z].replicas}
 	for i := z * slots; i < (z+1)*slots; i++ {
-		o.pods[i] = modelPod{phase: all.pods[i].phase, template: all.pods[i].template}
+		switch pod := all.pods[i]; {
+		case pod.isReady():
+			o.pods[i].phase = isWorking
+		case pod.isActive():
+			o.pods[i].phase = isSealed
+		default:
+			o.pods[i].phase = pod.phase
+		}
 	}
 	if r, isKnown := m.reactions[o]; isKnown {
 		return r
 	}
-	sts, pods := m.build(o, z)
+	sts, pods := m.buildSet(o, z), m.buildPods(o, z)
 	sts.Spec.VolumeClaimTemplates = nil // see syncClaims
 	data, _ := revisions.Data(&sts.Spec.Template)
 	revision := &appsv1.ControllerRevision{Data: runtime.RawExtension{Raw: data}, Revision: 1}
@@ -279,236 +439,4 @@ func (m *model) react(all objects, z int) reaction {
 	}
 	m.reactions[o] = r
 	return r
-}
-
-// modelEvent leads to another state.
-type modelEvent struct {
-	text      string
-	pod       int // -1 if the event is not about a pod
-	isTrouble bool
-	next      modelState
-	err       error // the rule that the event breaks
-}
-
-func (e modelEvent) String() string {
-	if e.pod < 0 {
-		return e.text
-	}
-	return e.text + " " + modelPodNames[e.pod]
-}
-
-// future collects the events that can happen in a state.
-type future struct {
-	*model
-	at        modelState
-	events    []modelEvent
-	isTrouble bool // of the events that are added now
-}
-
-// eventsOf returns all that can happen next. It reuses the list.
-func (m *model) eventsOf(at modelState, list []modelEvent) []modelEvent {
-	f := future{model: m, at: at, events: list[:0]}
-	f.addKubernetes()
-	f.addOperator()
-	if len(f.events) == 0 && m.decide(at.objects).wakesLate {
-		f.add("ten minutes pass", -1, func(s *modelState) {
-			for i := range s.pods {
-				s.pods[i].isBroken = s.pods[i].isUnready()
-			}
-		})
-	}
-	if f.isTrouble = true; at.troubles > 0 {
-		f.addTroubles()
-	}
-	return f.events
-}
-
-func (f *future) add(text string, pod int, change func(*modelState)) {
-	f.addChecked(text, pod, func(s *modelState) error { change(s); return nil })
-}
-
-func (f *future) addChecked(text string, pod int, change func(*modelState) error) {
-	f.events = append(f.events, modelEvent{text: text, pod: pod, isTrouble: f.isTrouble, next: f.at})
-	e := &f.events[len(f.events)-1]
-	s := &e.next
-	e.err = change(s)
-	if *s == f.at && e.err == nil {
-		f.events = f.events[:len(f.events)-1]
-		return
-	}
-	if f.isTrouble {
-		s.troubles--
-	}
-	changed := s.where(func(i int, pod modelPod) bool { return pod != f.at.pods[i] })
-	if s.isStale {
-		s.missed |= changed
-	}
-	// A deletion whose precondition fails has no effect.
-	s.todo.deletes &= s.where(func(_ int, pod modelPod) bool { return pod.isActive() })
-	if s.todo.needsVersion {
-		s.todo.deletes &^= changed
-	}
-	if s.todo.deletes == 0 {
-		s.todo.needsVersion, s.lastLeaders = false, 0
-	}
-	s.takenDown &= s.where(func(i int, pod modelPod) bool { return s.inRange(i) && pod.phase != isWorking })
-}
-
-func terminate(pod *modelPod) { *pod = modelPod{phase: isTerminating, template: pod.template} }
-
-func (f *future) addKubernetes() {
-	for z := range f.zones {
-		r := f.react(f.at.objects, z)
-		f.add("Kubernetes writes a status", -1, func(s *modelState) {
-			s.sets[z].updateRevision, s.sets[z].isObserved = r.template, true
-			if f.hasClaims {
-				s.syncClaims(z)
-			}
-		})
-		for i := z * slots; i < (z+1)*slots; i++ {
-			switch pod := f.at.pods[i]; {
-			case r.creates.has(i):
-				f.add("Kubernetes creates", i,
-					func(s *modelState) { s.pods[i] = modelPod{phase: isStarting, template: r.template} })
-			case pod.phase == isTerminating:
-				f.add("the kubelet removes", i, func(s *modelState) { s.pods[i], s.owners = modelPod{}, s.owners&^(1<<i) })
-			case pod.phase == isStarting && pod.template != badTemplate, pod.phase == isFlapping,
-				pod.phase == isBehind, pod.phase == isSilent:
-				f.add("works:", i, func(s *modelState) { s.pods[i].phase = isWorking })
-			}
-			if r.deletes.has(i) {
-				f.add("Kubernetes deletes", i, func(s *modelState) { terminate(&s.pods[i]) })
-			}
-		}
-	}
-}
-
-// syncClaims counts the pods for the status, and sets the owners of the claims as Kubernetes does
-// with OrderedReady. Plan cannot play this part, because it corrects an owner at once.
-func (s *modelState) syncClaims(z int) {
-	set, isReached := &s.sets[z], true
-	set.counted, set.available, set.updated = 0, 0, 0
-	for i := z * slots; i < (z+1)*slots; i++ {
-		pod := s.pods[i]
-		if pod.phase != isMissing {
-			set.counted++
-		}
-		if pod.isReady() || pod.phase == isTerminating { // a terminating pod may still be ready
-			set.available++
-		}
-		if pod.isActive() && pod.template == set.updateRevision {
-			set.updated++
-		}
-		if s.inRange(i) {
-			if isReached = isReached && pod.isReady(); isReached {
-				s.owners &^= 1 << i
-			}
-		} else if isReached && pod.phase != isMissing && !s.hasReadSets && !s.todo.deletes.has(i) {
-			s.owners |= 1 << i // no operator can foresee a scale-down between its read and its deletion
-		}
-	}
-}
-
-func (f *future) addOperator() {
-	at := f.at
-	if at.isStale {
-		f.add("the cache catches up", -1, (*modelState).refreshCache)
-	}
-	switch {
-	case at.todo.deletes|at.todo.names != 0:
-		for i := range at.pods {
-			if at.todo.deletes.has(i) {
-				f.addChecked("the operator deletes", i, func(s *modelState) error { return f.delete(s, i) })
-			}
-			if at.todo.names.has(i) {
-				f.add("the operator releases", i, func(s *modelState) {
-					s.pods[i].held = false
-					s.todo.names &^= 1 << i
-				})
-			}
-		}
-	case at.hasReadSets:
-		f.addChecked("the operator reads the pods and plans", -1, func(s *modelState) error {
-			seen := objects{s.read, s.pods}
-			s.read, s.hasReadSets = [2]modelSet{}, false
-			return f.adopt(s, f.decide(seen), seen)
-		})
-	default:
-		cached := at.objects
-		if at.isStale {
-			cached = at.cache
-		}
-		d := f.decide(cached)
-		if d.deletes|d.names == 0 {
-			return
-		}
-		f.addChecked("the operator finds work in its cache", -1, func(s *modelState) error {
-			defer s.refreshCache()
-			if f.trustsCache {
-				d.deletes &^= s.missed
-				return f.adopt(s, d, cached)
-			}
-			s.read, s.hasReadSets = s.sets, true
-			return nil
-		})
-	}
-}
-
-func (s *modelState) refreshCache() { s.cache, s.isStale, s.missed = objects{}, false, 0 }
-
-// addTroubles adds the kinds of trouble that the model has: o for the operator, p for the pods, f
-// for the facts, and s for the spec.
-func (f *future) addTroubles() {
-	has := func(kind string) bool { return strings.Contains(f.troubles, kind) }
-	if has("o") {
-		f.addTroublesOfOperator()
-	}
-	for i, pod := range f.at.pods {
-		if has("p") && pod.phase == isWorking {
-			f.add("fails a probe:", i, func(s *modelState) { s.pods[i].phase = isFlapping })
-			f.add("breaks:", i, func(s *modelState) { s.pods[i].phase = isFailing })
-			f.add("falls behind:", i, func(s *modelState) { s.pods[i].phase = isBehind })
-			f.add("a drain evicts", i, func(s *modelState) { terminate(&s.pods[i]) })
-		}
-		if has("f") && pod.phase == isWorking {
-			f.add("gets a hold:", i, func(s *modelState) { s.pods[i].held = true })
-			f.add("does not answer:", i, func(s *modelState) { s.pods[i].phase = isSilent })
-			f.add("needs a restart:", i, func(s *modelState) { s.pods[i].restart = true })
-			f.add("the leadership moves to", i, func(s *modelState) {
-				for other := range s.pods {
-					s.pods[other].leads = other == i
-				}
-			})
-		}
-	}
-	if has("s") {
-		f.addEdits()
-	}
-}
-
-func (f *future) addTroublesOfOperator() {
-	if !f.at.isStale {
-		f.add("the cache stops", -1, func(s *modelState) { s.cache, s.isStale = s.objects, true })
-	}
-	// After a lost answer, the operator knows as little as after a restart: the deletion has
-	// happened or not, and the rest of the plan is dropped.
-	f.add("the operator restarts, or gets no answer", -1, func(s *modelState) {
-		s.read, s.hasReadSets, s.todo = [2]modelSet{}, false, decision{}
-	})
-}
-
-func (f *future) addEdits() {
-	for template, text := range []string{1: "a rollback", 3: "another template", badTemplate: "a bad template"} {
-		if text == "" || f.at.sets[0].template == int8(template) {
-			continue
-		}
-		f.add(text, -1, func(s *modelState) {
-			for z := range f.zones {
-				s.sets[z].template, s.sets[z].isObserved = int8(template), false
-			}
-		})
-	}
-	f.add("a user adds or removes", slots-1, func(s *modelState) {
-		s.sets[0].replicas, s.sets[0].isObserved = 2*slots-1-s.sets[0].replicas, false
-	})
 }

@@ -30,6 +30,10 @@ import (
 // These pods are old, too: S leads and is held, h is held and not ready, l leads and is not ready,
 // p has never been ready, k is in a long crash loop, t is terminating, and f has finished. r is new
 // and to be restarted, B is an old leader that is behind, and - is missing.
+//
+// Only these pods have containers. s is old, runs, and has not been ready for an hour, and so is the
+// leader Z. q is the same, but new. v is old and has not started for a minute, and W is new and has
+// not started for an hour. j is old and ready between two crashes, and J is new. e is being evicted.
 func application(words string, edits ...func(*appsv1.StatefulSet)) statefulset.Application {
 	app := statefulset.Application{Now: now}
 	for i, word := range strings.Fields(words) {
@@ -44,7 +48,7 @@ func application(words string, edits ...func(*appsv1.StatefulSet)) statefulset.A
 	}
 	app.Facts = func(pod *corev1.Pod) statefulset.PodFacts {
 		is := func(letters string) bool { return strings.Contains(letters, pod.Labels["letter"]) }
-		facts := statefulset.PodFacts{Leader: is("LMSlB"), Behind: is("bcB"), Restart: is("r")}
+		facts := statefulset.PodFacts{Leader: is("LMSlBZ"), Behind: is("bcB"), Restart: is("r")}
 		if is("HISh") {
 			facts.Hold = "a backup is running"
 		}
@@ -81,14 +85,14 @@ func steeredPod(sts *appsv1.StatefulSet, ordinal int, letter rune) *corev1.Pod {
 	pod.Spec.NodeName, pod.Status.Phase = "node-1", corev1.PodRunning
 	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue}
 	ready.LastTransitionTime = metav1.NewTime(now.Add(-time.Minute))
-	if is("nyYMIcr") {
+	if is("nyYMIcrqWJ") {
 		pod.Labels[appsv1.StatefulSetRevisionLabel] = "new"
 	}
-	if is("xyXYhlpkf") {
+	if is("xyXYhlpkfsZqvW") {
 		ready.Status = corev1.ConditionFalse
 	}
 	switch {
-	case is("XY"):
+	case is("XYsZqW"):
 		ready.LastTransitionTime = metav1.NewTime(now.Add(-time.Hour))
 	case is("p"):
 		started = ready.LastTransitionTime
@@ -100,6 +104,16 @@ func steeredPod(sts *appsv1.StatefulSet, ordinal int, letter rune) *corev1.Pod {
 		pod.Status.Phase = corev1.PodFailed
 	}
 	pod.CreationTimestamp, pod.Status.StartTime, pod.Status.Conditions = started, &started, []corev1.PodCondition{ready}
+	switch {
+	case is("sZq"):
+		runningFor(time.Hour)(pod)
+	case is("vW"):
+		neverStarted(pod)
+	case is("jJ"):
+		justRestarted(pod)
+	case is("e"):
+		evictionGranted(pod)
+	}
 	return pod
 }
 
@@ -111,6 +125,38 @@ func crashing(restarts int32) func(*corev1.Pod) {
 			ExitCode: 1, StartedAt: metav1.NewTime(now.Add(-time.Second)), FinishedAt: metav1.NewTime(now),
 		}
 	}
+}
+
+func runningFor(duration time.Duration) func(*corev1.Pod) {
+	return func(pod *corev1.Pod) {
+		state := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(now.Add(-duration))}}
+		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", State: state}}
+	}
+}
+
+func neverStarted(pod *corev1.Pod) {
+	state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}}
+	pod.Status.Phase = corev1.PodPending
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", State: state}}
+}
+
+func justRestarted(pod *corev1.Pod) {
+	crashing(2)(pod)
+	running := &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(now)}
+	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Running: running}
+}
+
+func crashingSidecar(pod *corev1.Pod) {
+	others := pod.Status.ContainerStatuses
+	crashing(2)(pod)
+	pod.Status.ContainerStatuses[0].Name = "sidecar"
+	pod.Status.ContainerStatuses = append(others, pod.Status.ContainerStatuses...)
+}
+
+func evictionGranted(pod *corev1.Pod) {
+	pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{
+		Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(now),
+	})
 }
 
 func steer(t *testing.T, app statefulset.Application) plan.Result {
@@ -200,6 +246,18 @@ func TestSteer(t *testing.T) {
 		{"the first template never ran", "p--", 0, "wait", "a-0"},
 		{"two pods that never ran wait", "pp-", 0, "wait", ""},
 
+		{"a pod that still runs does not get a template that cannot start", "soW", 0, "wait", ""},
+		{"pods that still run are replaced one by one", "sss", 0, "a-2", "a-0"},
+		{"and zone by zone", "s s", 2, "a-0", ""},
+		{"and after those in which nothing runs", "Xs", 0, "a-0", ""},
+		{"their leader is last", "Zss", 3, "a-2 a-1", "a-0"},
+		{"a new pod may wait for a quorum", "ssq", 0, "a-1", "a-0"},
+		{"a rollback replaces pods that never ran", "vnv", 0, "a-2 a-0", "a-0"},
+		{"a new pod between two crashes is down", "ooJ", 0, "wait", ""},
+		{"but not after the update", "nnJ", 0, "done", ""},
+		{"an old one is replaced first", "joo", 0, "a-0", ""},
+		{"a pod that is being evicted is down", "oo e", 0, "b-0", ""},
+
 		{"a scale-down comes first", "oo|o", 2, "wait", ""},
 		{"also in another zone", "oo |n", 2, "wait", ""},
 		{"and is not done", "nn|t", 0, "wait", ""},
@@ -284,6 +342,10 @@ func TestSteerCountsOnlyItsOwnPods(t *testing.T) {
 			twin := steeredSet("a", 1, func(sts *appsv1.StatefulSet) { sts.Namespace = "other" })
 			app.StatefulSets, app.Pods = append(app.StatefulSets, twin), append(app.Pods, steeredPod(twin, 0, 'y'))
 		}, "wait"},
+		"other pods come first": {func(app *statefulset.Application) {
+			bare := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "debug"}}
+			app.Pods = append([]*corev1.Pod{bare, steeredPod(steeredSet("z", 1), 0, 'o')}, app.Pods...)
+		}, "a-11"},
 		"no facts": {func(app *statefulset.Application) { app.Facts = nil }, "a-11"},
 	} {
 		app := application("ooo", parallel, start(9))

@@ -1,0 +1,148 @@
+package statefulset_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// This file has the conditions of the guarantees in steer_guarantees_test.go. The search and the
+// histories both describe their pods as objects of the model, and are judged here.
+
+// judge checks a plan against the objects from which it was made.
+func (m *model) judge(o objects, d decision) {
+	isObserved := !slices.ContainsFunc(o.sets[:m.zones], func(set modelSet) bool { return !set.isObserved })
+	m.require("Done", d.isDone == (isObserved && o.isDone()), "the plan is empty too early, or too late")
+	chosen := d.deletes | d.names
+	m.require("Holds", !o.isPaused || chosen == 0, "a paused update goes on")
+	for i, pod := range o.pods {
+		if !chosen.has(i) {
+			mustGo := isObserved && !o.isPaused && !pod.held && !m.hasClaims && !m.isStranded(o, i) && o.losesNothing(i)
+			m.require("Rollback", !mustGo, "a pod that never ran stays")
+			continue
+		}
+		m.require("OnlyOutdated", o.isOutdated(i), "an updated pod is deleted")
+		m.require("ComesBack", !m.isStranded(o, i), "Kubernetes would not create the pod again")
+		if o.down().has(i) {
+			m.judgePodThatIsDown(o, chosen, i)
+		} else {
+			m.judgeWorkingPod(o, d, i)
+		}
+	}
+}
+
+func (m *model) judgeWorkingPod(o objects, d decision, i int) {
+	pod, down, followers := o.pods[i], o.down(), o.followers()
+	downAfterward := down | d.deletes | d.names
+	m.require("MaxUnavailable", m.fitsBudget(downAfterward), "too many pods are down")
+	m.require("LeaderLast", !pod.leads || down|followers == 0, "a working leader is deleted early")
+	m.require("Holds", !d.names.has(i) || down|d.deletes == 0, "a held pod is named early")
+	m.require("Veto", !m.hasShard || !shard.has(i) || downAfterward&shard != shard, "the whole shard is down")
+
+	skipped := o.where(func(j int, other modelPod) bool {
+		mayStay := other.held || down.has(j) || m.hasShard && shard.has(j) || pod.phase == isBetweenCrashes
+		isBefore := j/slots < i/slots || j/slots == i/slots && j > i && !mayStay
+		return isBefore && o.isOutdated(j) && followers.has(j) == followers.has(i) && !d.deletes.has(j)
+	})
+	m.require("Order", skipped == 0, "a pod is deleted before its turn")
+}
+
+func (m *model) judgePodThatIsDown(o objects, chosen podSet, i int) {
+	pod := o.pods[i]
+	down := o.down()
+	if pod.phase != isFlapping {
+		down &^= o.where(func(j int, other modelPod) bool { return other.phase == isMissing && m.isStranded(o, j) })
+	}
+	m.require("BrokenAfter", m.fitsBudget(down) || pod.isBroken || o.losesNothing(i), "a pod is deleted too soon")
+	if !pod.runs() {
+		return
+	}
+	m.require("NoSpread", m.fitsBudget(m.unfinished(o, i)|chosen), "too many replacements are unfinished")
+	if pod.leads && !pod.isReady() {
+		followers := o.where(func(j int, other modelPod) bool {
+			return j != i && o.isOutdated(j) && other.runs() && !other.isReady() && !m.isStranded(o, j)
+		})
+		m.require("LeaderLast", pod.isBroken && followers == 0, "a leader that still runs is deleted early")
+	}
+}
+
+// judgeDeletion checks a deletion by the pod that it hits, which may have changed since the plan.
+// Of the pods that are down, only those count that the operator took: it cannot foresee a failure.
+func (m *model) judgeDeletion(s *modelState, i int) {
+	pod := s.pods[i]
+	m.require("Holds", !pod.held && pod.phase != isSilent, "a pod that is held or does not answer is deleted")
+	m.require("Claims", !s.owners.has(i) || !s.inRange(i), "a pod is deleted together with its claims")
+	m.require("LeaderLast", !pod.leads || !pod.isReady() || s.lastLeaders.has(i), "a new leader is deleted")
+	m.require("MaxUnavailable", m.fitsBudget(s.takenDown), "the operator has taken down too many pods")
+}
+
+// judgeRest checks a state in which nothing more happens by itself.
+func (m *model) judgeRest(o objects, d decision) {
+	m.require("StallAsks", o.outdated() == 0 || d.asksFor != 0, "the update has stalled, and nobody is asked")
+	unready := o.where(func(i int, pod modelPod) bool { return pod.isUnready() && o.inRange(i) })
+	fixable := o.where(func(i int, pod modelPod) bool {
+		hasToWait := m.isStranded(o, i) || pod.runs() && m.unfinished(o, i) != 0
+		return pod.isUnready() && o.isOutdated(i) && !hasToWait
+	})
+	if m.hasClaims {
+		fixable &^= d.asksFor
+	}
+	m.require("Converges", o.isDone() || unready != 0 && fixable == 0, "the update could go on, and does not")
+}
+
+// fitsBudget reports whether there are at most maxUnavailable pods, all in one zone.
+func (m *model) fitsBudget(down podSet) bool {
+	return down.count() <= m.maxUnavailable && (down&zoneOf(0) == 0 || down&^zoneOf(0) == 0)
+}
+
+// unfinished returns the replacements that an outdated pod has to wait for.
+func (m *model) unfinished(o objects, outdated int) podSet {
+	return o.down() & o.where(func(i int, pod modelPod) bool {
+		switch pod.phase {
+		case isMissing:
+			return !m.isStranded(o, i)
+		case isTerminating, isEvicted:
+			return true
+		}
+		mayNeedQuorum := pod.hasRunLong && pod.runs() && pod.phase != isBetweenCrashes && pod.phase != hasBrokenSidecar
+		return o.isUpdated(i) && pod.born >= o.pods[outdated].born && !mayNeedQuorum
+	})
+}
+
+// losesNothing reports whether an outdated pod never ran, and the wanted template is known to run.
+func (o objects) losesNothing(i int) bool {
+	isProof := func(j int, other modelPod) bool {
+		isSurvivor := other.runs() && other.phase != isEvicted && other.born < o.pods[i].born
+		return o.isUpdated(j) && (other.phase == isWorking || isSurvivor)
+	}
+	return o.pods[i].phase == isStarting && o.isOutdated(i) && o.where(isProof)&zoneOf(i) != 0
+}
+
+// isStranded reports whether OrderedReady waits for a pod below this one.
+func (m *model) isStranded(o objects, i int) bool {
+	isUnavailable := func(lower modelPod) bool { return !lower.isReady() }
+	return m.ordered && slices.ContainsFunc(o.pods[i/slots*slots:i], isUnavailable)
+}
+
+// failures has the first failure of each guarantee, by its name.
+type failures map[string]string
+
+func (m *model) require(guarantee string, holds bool, otherwise string) {
+	if !holds {
+		m.violations[guarantee] = otherwise
+	}
+}
+
+// collect moves the latest violations to found, together with the history that led to them.
+func (m *model) collect(found failures, history func() []string) {
+	if len(m.violations) == 0 {
+		return
+	}
+	for name, text := range maps.Clone(m.violations) { // to replay the history may add some
+		if found[name] == "" {
+			found[name] = fmt.Sprintf("%s in %+v after:\n  %s", text, m.steeredScope, strings.Join(history(), "\n  "))
+		}
+	}
+	clear(m.violations)
+}

@@ -1,0 +1,274 @@
+package statefulset_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/statefulset"
+)
+
+// The conditions of these guarantees are in steer_bounds_test.go, under the names of the tests. They
+// are checked in all states of small applications, and in random histories with a simulated kubelet.
+
+// Steering deletes a working pod only if at most maxUnavailable pods are down afterward, all in one
+// StatefulSet.
+//
+// Exception: A pod can fail or be evicted after the pods were read.
+//
+// Exception: A ready pod counts as working until its first crash, so set minReadySeconds. It also
+// counts as working between two crashes if it is outdated, or if its last run took over ten minutes.
+// The exit code 0 is a crash only in the default container, which is usually the first.
+func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "trusts a stale cache",
+		mistake: func(m *model) { m.trustsCache = true },
+		scope:   steeredScope{pods: "ooL", troubles: ofOperator | ofFacts},
+	}, steerMutant{
+		name: "takes a terminating pod for updated",
+		mistake: seeing(func(pod *corev1.Pod) {
+			if pod.DeletionTimestamp != nil {
+				pod.DeletionTimestamp, pod.Labels[appsv1.StatefulSetRevisionLabel] = nil, revisionNames[newTemplate]
+			}
+		}),
+		scope: steeredScope{pods: "ooo"},
+	}, steerMutant{
+		name:    "ignores a granted eviction",
+		mistake: seeing(func(pod *corev1.Pod) { pod.Status.Conditions = pod.Status.Conditions[:1] }),
+		scope:   steeredScope{pods: "ooo", troubles: ofContainers},
+	}, steerMutant{
+		name:    "trusts a pod between two crashes",
+		mistake: seeingContainers(func(c *corev1.ContainerStatus) { c.LastTerminationState.Terminated = nil }),
+	})
+}
+
+// A template that crashes or cannot start does not spread to pods that still run: such a pod is
+// deleted only while fewer than maxUnavailable replacements are unfinished, and none in another
+// StatefulSet.
+//
+// Exception: A new pod that has run for brokenAfter without a crash does not count, because it may
+// wait for a quorum. So a template that only stays unready spreads slowly to pods that are down.
+//
+// Exception: An updated pod that is older than the outdated pod does not count, such as the survivor
+// in a rollback. Nor does a missing pod that OrderedReady cannot create yet.
+//
+// Exception: Kubernetes uses the new template for each pod that it creates, also after an eviction.
+func TestGuaranteeSteerNoSpread(t *testing.T) {
+	takesUnreadyForDead := seeingContainers(func(c *corev1.ContainerStatus) { c.State.Running = nil })
+	checkSteering(t, steerMutant{
+		name:    "takes a sealed pod for dead",
+		mistake: takesUnreadyForDead,
+	}, steerMutant{
+		name:    "fixes all sidecars at once",
+		mistake: takesUnreadyForDead,
+		scope:   steeredScope{pods: "ooo", from: breaksSidecar},
+	})
+}
+
+// While more than maxUnavailable pods are down, a pod that has run is deleted only after it has been
+// down for brokenAfter.
+//
+// Exception: Once the back-off of a crashing container has grown to five minutes, its earlier
+// restarts count as downtime, however old they are.
+//
+// Exception: With OrderedReady, the missing pods above a pod that crashes or has never been ready do
+// not count as down.
+func TestGuaranteeSteerBrokenAfter(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "replaces each pod that fails a probe",
+		mistake: mutatingInput(func(app *statefulset.Application) { app.BrokenAfter = time.Second }),
+		scope:   steeredScope{pods: "ooo", troubles: ofPods},
+	}, steerMutant{
+		name: "counts old restarts as downtime",
+		mistake: seeingContainers(func(c *corev1.ContainerStatus) {
+			if c.State.Waiting != nil {
+				c.State.Waiting.Message = "back-off 5m0s"
+			}
+		}),
+	})
+}
+
+// A rollback begins at once where nothing can be lost: an outdated pod that never ran is deleted if
+// an updated pod of its StatefulSet works, or is older and still runs.
+//
+// Exception: A pause, a hold, the order of OrderedReady and the protection of claims come first.
+func TestGuaranteeSteerRollback(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "lets a pod that never ran wait like any other",
+		mistake: seeing(func(pod *corev1.Pod) { pod.Status.Phase = corev1.PodRunning }),
+		scope:   steeredScope{pods: "onn", to: cannotStart, troubles: ofSpec},
+	})
+}
+
+// Each stall of an update ends by itself, or the plan asks a person and names a pod.
+//
+// Exception: A pause, a hold and a veto have Waits of their own, and never expire.
+//
+// Exception: If Kubernetes does not create a pod or write the status, for example because of a
+// quota, the plan only waits for the controller. No object says how long that has lasted.
+//
+// Exception: While pods keep failing and recovering, a person is asked only about a new pod that has
+// been crashing or unable to start for brokenAfter, and not while that pod runs.
+//
+// Exception: Nobody is asked if all pods have the new template, even if they fail.
+func TestGuaranteeSteerStallAsks(t *testing.T) {
+	checkSteering(t, steerMutant{name: "never asks", mistake: droppingWaits(plan.WaitPerson)})
+}
+
+// A good template reaches all pods without a person, also after a bad release has broken them all.
+//
+// Exception: An updated pod that is down, or a ready pod that is Behind or Unknown, has to recover
+// first.
+//
+// Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
+// with whenScaled: Delete each pod that is not ready.
+func TestGuaranteeSteerConverges(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "lets a broken pod block its own fix",
+		mistake: waitingForAllPods,
+		scope:   steeredScope{pods: "ooo", to: crashes, troubles: ofSpec},
+	}, steerMutant{
+		name:    "never replaces two broken pods",
+		mistake: mutatingInput(func(app *statefulset.Application) { app.BrokenAfter = 1 << 60 }),
+		scope:   steeredScope{pods: "ooo", from: crashes},
+	}, steerMutant{
+		name: "waits for a new pod that needs a quorum",
+		mistake: seeingContainers(func(c *corev1.ContainerStatus) {
+			if c.State.Running != nil {
+				c.State.Running.StartedAt.Time = now
+			}
+		}),
+		scope: steeredScope{pods: "ooo", from: neverReady, needsQuorum: true},
+	})
+}
+
+// A leader is deleted only when all other pods are updated and working.
+//
+// Exception: A leader that is not ready but still runs is deleted after brokenAfter, as the last of
+// such pods that Kubernetes would create again. A leader in which nothing runs is like any other pod.
+//
+// Exception: A StatefulSet whose template has not been written yet counts as updated. Pause the
+// update while you write several StatefulSets.
+func TestGuaranteeSteerLeaderLast(t *testing.T) {
+	ignoresLeader := seeing(func(pod *corev1.Pod) { delete(pod.Labels, "leads") })
+	checkSteering(t, steerMutant{
+		name:    "ignores the leader",
+		mistake: ignoresLeader,
+		scope:   steeredScope{pods: "ooL"},
+	}, steerMutant{
+		name:    "ignores a leader with a broken sidecar",
+		mistake: ignoresLeader,
+		scope:   steeredScope{pods: "ooL", from: breaksSidecar},
+	})
+}
+
+// Working pods are deleted in the order of their StatefulSets, and from the highest ordinal down.
+//
+// Exception: Within a StatefulSet, a pod that is between two crashes or has a lower rank comes first,
+// and a pod with a hold or a veto is skipped. Leaders come last.
+func TestGuaranteeSteerOrder(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "sorts ordinals as text",
+		mistake: sortingAsText,
+		scope:   steeredScope{pods: "ooo"},
+	}, steerMutant{
+		name:    "swaps the zones",
+		mistake: mutatingInput(func(app *statefulset.Application) { slices.Reverse(app.StatefulSets) }),
+		scope:   steeredScope{pods: "oo oo"},
+	})
+}
+
+// Steering deletes no held pod, no ready pod whose role is unknown, and no pod during a pause.
+//
+// Exception: A pause, or a hold that is not stored in the pod, does not stop a plan that has already
+// been made.
+func TestGuaranteeSteerHolds(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "sends no resourceVersion",
+		mistake: seeing(func(pod *corev1.Pod) { pod.ResourceVersion = "" }),
+		scope:   steeredScope{pods: "ooo", troubles: ofFacts},
+	}, steerMutant{
+		name:    "takes a pod that does not answer for a follower",
+		mistake: seeing(func(pod *corev1.Pod) { delete(pod.Labels, "silent") }),
+		scope:   steeredScope{pods: "ooo", troubles: ofFacts},
+	}, steerMutant{
+		name:    "ignores a pause",
+		mistake: mutatingInput(func(app *statefulset.Application) { app.Pause = "" }),
+	})
+}
+
+// Steering deletes no working pod against a veto, and the veto sees each pod that is down, missing or
+// deleted by the same plan.
+func TestGuaranteeSteerVeto(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name: "does not show the missing pods",
+		mistake: mutatingInput(func(app *statefulset.Application) {
+			app.Veto = func(pod *corev1.Pod, down []*corev1.Pod) string {
+				return modelVeto(pod, slices.DeleteFunc(slices.Clone(down), func(p *corev1.Pod) bool { return p.UID == "" }))
+			}
+		}),
+		scope: steeredScope{pods: "noo", hasShard: true, maxUnavailable: 2},
+	})
+}
+
+// Steering deletes only pods that have an old revision or are to be restarted.
+func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name: "trusts a status that is out of date",
+		mistake: seeingSet(func(sts *appsv1.StatefulSet) {
+			if sts.Status.UpdateRevision == "" {
+				sts.Status.ObservedGeneration, sts.Status.UpdateRevision = sts.Generation, "none"
+			}
+		}),
+		scope: steeredScope{pods: "onn"},
+	})
+}
+
+// With OrderedReady, steering deletes no pod while a pod with a lower ordinal is unavailable.
+func TestGuaranteeSteerComesBack(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "ignores OrderedReady",
+		mistake: seeingSet(parallel),
+		scope:   steeredScope{pods: "ooo", from: neverReady, ordered: true},
+	})
+}
+
+// With OrderedReady, steering deletes no pod that still owns its claims after a canceled scale-down.
+//
+// Exception: Steering cannot see that Kubernetes has failed to update a claim, or a scale-down that
+// begins and is canceled between its read and its deletion.
+func TestGuaranteeSteerClaims(t *testing.T) {
+	scope := steeredScope{pods: "ooo", ordered: true, hasClaims: true, troubles: ofPods}
+	checkSteering(t, steerMutant{
+		name:    "ignores the claims",
+		mistake: seeingSet(func(sts *appsv1.StatefulSet) { sts.Spec.VolumeClaimTemplates = nil }),
+		scope:   scope,
+	}, steerMutant{
+		name:    "assumes that an available pod owns no claims",
+		mistake: seeingSet(func(sts *appsv1.StatefulSet) { sts.Status.AvailableReplicas = 3 }),
+		scope:   scope,
+	})
+}
+
+// A plan is empty exactly when all pods are updated and available.
+func TestGuaranteeSteerDone(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "does not wait for a missing pod",
+		mistake: droppingWaits(plan.WaitController),
+		scope:   steeredScope{pods: "o"},
+	})
+}
+
+// Unless an object or a fact changes, no deletion and no request for a person is due before Wake.
+//
+// See runUntil in steer_histories_test.go.
+func TestGuaranteeSteerWake(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "never wakes",
+		mistake: mutatingPlan(func(result *plan.Result) { result.Wake = time.Time{} }),
+	})
+}

@@ -1,0 +1,65 @@
+package statefulset_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/statefulset"
+)
+
+func TestSteerExplainsItself(t *testing.T) {
+	type input = *statefulset.Application
+	anHourLater := func(app input) { app.Now = now.Add(time.Hour) }
+	for _, tt := range []struct {
+		name, pods string
+		edit       func(input)
+		want       string // the end of the first action. A pod in brackets is the Delete of a Wait.
+	}{
+		{name: "a deletion beyond the budget", pods: "XX",
+			want: "old revision, and counts as broken: it has been down for 10m0s or more"},
+		{name: "a rollback", pods: "vnv",
+			want: "old revision, and has never run"},
+		{name: "a pod between two crashes", pods: "oJ",
+			want: "until 2026-01-02T03:05:07Z: pod a-1 is ready, but has crashed and may crash again"},
+		{name: "a template that cannot start", pods: "soW",
+			want: "roll it back: kubectl -n default rollout undo statefulset/a"},
+		{name: "a pod that has just failed does not hide it", pods: "xoW",
+			want: "rollout undo statefulset/a"},
+		{name: "a rollback is not undone", pods: "oW",
+			edit: func(app input) { startedAgo(time.Hour)(app.Pods[0]) },
+			want: "Find the cause with: kubectl -n default describe pod a-1"},
+		{name: "a pod that does not terminate", pods: "ot", edit: anHourLater,
+			want: "Check its node and its finalizers: kubectl -n default get pod a-1 -o yaml"},
+		{name: "pods that do not catch up", pods: "nbb", edit: anHourLater,
+			want: "kubectl -n default delete pod a-1 [a-1]"},
+		{name: "nobody is asked to delete the leader", pods: "oB", edit: anHourLater,
+			want: "describe pod a-1"},
+		{name: "an update that has just begun has not stalled", pods: "obb",
+			edit: func(app input) {
+				anHourLater(app)
+				app.StatefulSets[0].ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: app.Now}}}
+			},
+			want: "wait: pod a-1 is ready, but has not caught up yet (and 1 more)"},
+		{name: "a pod without an owner", pods: "oo",
+			edit: func(app input) { orphan(app.Pods[1]) },
+			want: "pod a-1 exists, but its metadata.ownerReferences or labels do not match the StatefulSet"},
+		{name: "a pause", pods: "XH",
+			edit: func(app input) { app.Pause = "it is Friday" },
+			want: "wait: the update is paused: it is Friday"},
+		{name: "a veto for each pod", pods: "oH",
+			edit: func(app input) { app.Veto = func(*corev1.Pod, []*corev1.Pod) string { return "no replica" } },
+			want: "wait: pod a-1 has to stay: no replica (and 1 more)"},
+	} {
+		app := application(tt.pods, parallel)
+		if tt.edit != nil {
+			tt.edit(&app)
+		}
+		if got := lines(steer(t, app).Actions); len(got) == 0 || !strings.HasSuffix(got[0], tt.want) {
+			t.Errorf("%s: got %q, want %q", tt.name, got, tt.want)
+		}
+	}
+}
