@@ -104,7 +104,9 @@ func createdPods(t *testing.T, c *testenv.Cluster) *atomic.Int32 {
 	if err != nil {
 		t.Fatal(err)
 	}
-	events, err := watcher.Watch(t.Context(), &corev1.PodList{}, client.InNamespace("default"))
+	// Without a resourceVersion, the watch fails if the cache of a busy API server is behind.
+	options := &client.ListOptions{Namespace: "default", Raw: &metav1.ListOptions{ResourceVersion: "0"}}
+	events, err := watcher.Watch(t.Context(), &corev1.PodList{}, options)
 	if err != nil {
 		t.Fatal(err)
 	}
