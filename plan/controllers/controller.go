@@ -56,6 +56,7 @@ type Controller[T client.Object] struct {
 	//   - Workload, SetStatus or the planner panics, or the planner returns an error.
 	//   - The API server finds a pod template or a claim template invalid, in a dry run.
 	//   - The pod template differs from call to call, and would start one rollout after another.
+	//     To notice a clock in the template, the controller starts a rollout only after a second.
 	//   - A change would abandon running pods or their claims: that of the selector, the namespace,
 	//     the name of a StatefulSet, the name of a claim template, or the completionMode of a Job.
 	//   - The TTL of a Job would delete an object that also has another workload.

@@ -8,6 +8,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/record"
 
 	"github.com/kubeplan/kubeplan/plan"
@@ -57,5 +58,23 @@ func TestReporter(t *testing.T) {
 	r.report(ctx, obj, append(many, invalid)...)
 	if got, want := len(recorder.Events), maxEventsPerReason+1; got != want {
 		t.Errorf("50 held pods and an invalid spec gave %d events, want %d", got, want)
+	}
+}
+
+// createOnly is the API server of a program that may not patch events.
+type createOnly struct{ record.EventSink }
+
+func (createOnly) Create(event *corev1.Event) (*corev1.Event, error) { return event, nil }
+
+func (createOnly) Patch(event *corev1.Event, _ []byte) (*corev1.Event, error) {
+	return nil, apierrors.NewForbidden(corev1.Resource("events"), event.Name, nil)
+}
+
+func TestEventIsRepeatedWithoutPatch(t *testing.T) {
+	first := &corev1.Event{Count: 2}
+	first.Name, first.ResourceVersion = "db.1", "7"
+	second, err := eventSink{createOnly{}}.Patch(first, nil)
+	if err != nil || second.Name == first.Name || second.ResourceVersion != "" || second.Count != 2 {
+		t.Errorf("got %v and the error %v, want a new event", second, err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -46,7 +47,9 @@ type guard struct {
 type guardMemory struct {
 	accepted  plan.Object   // the last result of Workload that passed all checks
 	validated []plan.Object // the samples that passed the last dry run
-	pending   *pendingTemplate
+
+	pending      plan.Object // a result of Workload whose new pod template has to last for a second
+	pendingSince time.Time
 }
 
 // guardPlan returns an error if the plan for a custom resource must not be carried out.

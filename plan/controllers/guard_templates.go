@@ -126,12 +126,6 @@ var errUnrepeatable = errors.New("spec.template: Workload returns different pod 
 // two keys in the same order 7 times out of 8, so this misses such a map once in 5,000 checks.
 const repetitions = 64
 
-// pendingTemplate is a pod template that has changed although the spec of the resource has not.
-type pendingTemplate struct {
-	template *corev1.PodTemplateSpec
-	since    time.Time
-}
-
 // checkRepeatable refuses a new pod template if Workload does not return it again.
 func (g guard) checkRepeatable() error {
 	template := workloads.Template(g.given)
@@ -152,20 +146,33 @@ func (g guard) checkRepeatable() error {
 			return errUnrepeatable
 		}
 	}
-	// Workload may read a setting that has changed, or a clock. A second later, they can be told apart.
-	switch {
-	case g.accepted == nil || g.accepted.GetGeneration() != g.given.GetGeneration():
+	if !g.affectsRunningPods() {
 		return nil
-	case g.pending == nil:
-		g.pending = &pendingTemplate{template: template, since: time.Now()}
-		return errUnsure
-	case !isSame(g.pending.template):
-		g.pending = &pendingTemplate{template: template, since: time.Now()}
-		return errUnrepeatable
-	case time.Since(g.pending.since) < time.Second:
-		return errUnsure
 	}
-	return nil
+	// A clock shows only in the next second. By then, the rollout would have deleted a pod.
+	if g.pending != nil && isSame(workloads.Template(g.pending)) {
+		if time.Since(g.pendingSince) < time.Second {
+			return errUnsure
+		}
+		return nil
+	}
+	earlier := g.pending
+	g.pending, g.pendingSince = g.given, time.Now()
+	if earlier != nil && earlier.GetGeneration() == g.given.GetGeneration() {
+		return errUnrepeatable
+	}
+	return errUnsure
+}
+
+// affectsRunningPods reports whether the plan writes a child while the workload has pods.
+func (g guard) affectsRunningPods() bool {
+	writesChild := func(action plan.Action) bool {
+		_, waits := action.(plan.Wait)
+		return !waits && action.Target().UID != g.resource.GetUID()
+	}
+	runs := func(child plan.Object) bool { return runsPods(child) && selects(g.given, child) }
+	return slices.ContainsFunc(g.actions, writesChild) &&
+		slices.ContainsFunc(g.list(g.given, childKinds[g.planner.Name]), runs)
 }
 
 // rollsOut reports whether a new pod template makes the workload replace its pods.

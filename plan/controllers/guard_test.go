@@ -10,6 +10,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubeplan/kubeplan/plan"
@@ -63,6 +64,11 @@ func testGuard(n tenant) {
 		"template that is never the same": {
 			kinds:   []string{"StatefulSet"},
 			mistake: func(w plan.Object) { mainContainer(w).Args = []string{time.Now().String()} },
+			want:    "spec.template: Workload returns different pod templates",
+		},
+		"clock in the template": {
+			kinds:   []string{"StatefulSet"},
+			mistake: func(w plan.Object) { mainContainer(w).Args = []string{time.Now().Format(time.RFC3339)} },
 			want:    "spec.template: Workload returns different pod templates",
 		},
 		"completion mode": {
@@ -164,6 +170,44 @@ func testSharedName(n tenant) {
 	second.Spec.Changed = true
 	n.create(second)
 	n.awaitEvent(`Invalid metadata.name: Store db already has a workload named "db-data"`)
+}
+
+func testRenamingWrapper(n tenant) {
+	controller := storeAs("StatefulSet")
+	inner := controller.Planner.Plan
+	controller.Workload = func(s *store) plan.Object {
+		workload := s.workload("StatefulSet")
+		workload.SetName(s.Name)
+		return workload
+	}
+	controller.Planner.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		workload.SetName("other")
+		return inner(workload, observed)
+	}
+	n.run(n.manager(n.Config), controller)
+	n.create(n.store("db"))
+	n.awaitEvent("Invalid the plan names the owner Store other")
+}
+
+func testMovedWorkload(n tenant) {
+	other := newTenant(n.t, n.Cluster)
+	mgr := n.manager(n.Config, func(o *cache.Options) { o.DefaultNamespaces[other.namespace] = cache.Config{} })
+	n.run(mgr, plannedAs[string]("ReplicaSet"))
+	agent := &nodeAgent{Spec: n.widget().Spec}
+	agent.Name, agent.Labels = "agent", map[string]string{"namespace": n.namespace}
+	n.create(agent)
+	n.awaitPods(2)
+	n.patch(agent, fmt.Sprintf(`{"metadata": {"labels": {"namespace": %q}}}`, other.namespace))
+	tenant{Cluster: n.Cluster, t: n.t, namespace: "default"}.awaitEvent("Invalid metadata.namespace")
+}
+
+func testTTLBesideDeployment(n tenant) {
+	mgr, s := n.manager(n.Config), n.store("db")
+	succeed(n.t, storeAs("Deployment").SetupWithManager(mgr))
+	n.run(mgr, storeAs("Job", func(w plan.Object) { w.(*batchv1.Job).Spec.TTLSecondsAfterFinished = new(int32(0)) }))
+	s.Spec.Changed = true
+	n.create(s)
+	n.awaitEvent("Invalid spec.ttlSecondsAfterFinished")
 }
 
 func testTwoPlanners(n tenant) {

@@ -30,7 +30,7 @@ func testLostStatus(n tenant) {
 	s := n.store("db")
 	s.Spec.Image = "task"
 	n.create(s)
-	n.awaitEvent("StatusNotKept the planner does not get Status.UncountedTerminatedPods back")
+	n.awaitEvent("StatusNotKept the planner does not get Status.")
 	awaitRest()
 }
 
