@@ -70,7 +70,7 @@ func cleanUpHistory(d deployment, sets replicaSets, goal target, hasEnded bool) 
 	if d.DeletionTimestamp != nil || !d.Spec.Paused && !hasEnded {
 		return plan.Result{}
 	}
-	old := generic.Filter(sets.old, func(rs *appsv1.ReplicaSet) bool { return rs.DeletionTimestamp == nil })
+	old := generic.Without(sets.old, isDeleted)
 	slices.SortFunc(old, oldestRevisionFirst)
 	var deletes []plan.Action
 	for _, rs := range old[:max(0, len(old)-d.historyLimit)] {

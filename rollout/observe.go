@@ -117,6 +117,8 @@ func (sets replicaSets) oldPodsMayRun() bool { return len(sets.withPods) > 0 }
 // may then have more pods than spec.replicas, and fewer available pods than its status says.
 func isBehind(rs *appsv1.ReplicaSet) bool { return rs.Status.ObservedGeneration < rs.Generation }
 
+func isDeleted(rs *appsv1.ReplicaSet) bool { return rs.DeletionTimestamp != nil }
+
 func terminating(rs *appsv1.ReplicaSet) int {
 	return int(generic.Deref(rs.Status.TerminatingReplicas, 0))
 }
@@ -129,13 +131,14 @@ func sum(list []*appsv1.ReplicaSet, number func(*appsv1.ReplicaSet) int) (total 
 	return total
 }
 
-// activePods returns the pods of a ReplicaSet that are neither finished nor terminating. The
-// ReplicaSet may be nil.
+// activePods returns the pods of a ReplicaSet that are neither finished nor terminating, sorted by
+// name. The ReplicaSet may be nil.
 func activePods(rs *appsv1.ReplicaSet, all []*corev1.Pod) (active []*corev1.Pod) {
 	for _, pod := range all {
 		if rs != nil && pods.IsActive(pod) && owners.IsControlledBy(pod, rs) {
 			active = append(active, pod)
 		}
 	}
+	slices.SortFunc(active, pods.ByName)
 	return active
 }

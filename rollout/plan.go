@@ -69,12 +69,12 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	case goal.finished != nil:
 		next = removeRecord(goal.finished)
 	case sets.new != nil, d.Spec.Paused, replicasChanged, d.recreate && sets.oldPodsMayRun():
-		next = scale(d, sets, goal, nextSizes(d, sets, goal, observed.Undone))
+		next = scale(d, sets, goal, observed.Undone)
 	case !plan.NamespaceTerminating(refused):
 		if refused.Refusal == nil { // the next plan reports the new ReplicaSet
 			status = *d.Status.DeepCopy()
 		} else if goal.final != nil { // a drain or a partition must not wait for a refused ReplicaSet
-			next = scale(d, sets, goal, nextSizes(d, sets, goal, observed.Undone))
+			next = scale(d, sets, goal, observed.Undone)
 		}
 		if next.Empty() {
 			next, status.CollisionCount = createNewReplicaSet(d, sets, goal, observed)
@@ -101,6 +101,9 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 
 // nextSizes returns the next sizes of the ReplicaSets that exist. A refusal changes only which
 // ReplicaSet is scaled first. It never gives the room of one ReplicaSet to another.
+//
+// The ReplicaSets shrink or they grow, never both. Otherwise a host that carries out only a part of
+// the plan could leave too many pods or too few.
 func nextSizes(d deployment, sets replicaSets, goal target, undone []plan.Undone) sizes {
 	switch {
 	case goal.final != nil:

@@ -49,9 +49,7 @@ func partitionCondition(
 	d deployment, sets replicaSets, stable *appsv1.ReplicaSet, kept int, observed Observed, policy Policy,
 ) *policyCondition {
 	canary := d.desired - kept
-	hasOthers := slices.ContainsFunc(sets.old, func(rs *appsv1.ReplicaSet) bool {
-		return rs != stable && replicas(rs) > 0
-	})
+	hasOthers := sum(sets.old, replicas) > replicas(stable)
 	if kept == 0 || sets.new == nil || hasOthers {
 		return nil
 	}

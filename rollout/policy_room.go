@@ -22,9 +22,13 @@ func (goal *target) makeRoom(d deployment, sets replicaSets, observed Observed, 
 	if sets.new == nil || d.Spec.Paused || goal.keepAvailable < d.desired {
 		return
 	}
+	final := goal.final
+	if final == nil {
+		final = sizes{sets.new: goal.pods}
+	}
 	var growing, shrinking []*appsv1.ReplicaSet
 	for _, rs := range sets.all() {
-		if replicas(rs) > goal.finalSize(sets, rs) {
+		if replicas(rs) > final[rs] {
 			shrinking = append(shrinking, rs)
 		} else {
 			growing = append(growing, rs)
@@ -35,7 +39,7 @@ func (goal *target) makeRoom(d deployment, sets replicaSets, observed Observed, 
 	}
 	var explanation []plan.Action
 	for _, rs := range growing {
-		for _, pod := range slices.SortedFunc(slices.Values(activePods(rs, observed.Pods)), pods.ByName) {
+		for _, pod := range activePods(rs, observed.Pods) {
 			if pod.Spec.NodeName != "" || len(pod.Spec.SchedulingGates) > 0 {
 				continue
 			}
@@ -77,7 +81,7 @@ func whyNoRoom(pending *corev1.Pod, rs *appsv1.ReplicaSet, shrinking []*appsv1.R
 		return "the scheduler does not report that other pods are in the way"
 	}
 	for _, old := range shrinking {
-		running := slices.SortedFunc(slices.Values(activePods(old, observed.Pods)), pods.ByName)
+		running := activePods(old, observed.Pods)
 		if len(running) == 0 {
 			running = []*corev1.Pod{{Spec: old.Spec.Template.Spec}}
 		}

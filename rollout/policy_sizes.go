@@ -111,7 +111,7 @@ func divideMaxPods(d deployment, sets replicaSets, goal target, order []*appsv1.
 		if rs == goal.stable {
 			next[rs] = max(next[rs], stableClaim(d, sets, goal))
 		}
-		spare -= keptAvailable(rs, replicas(rs)) - keptAvailable(rs, next[rs])
+		spare -= lostAvailable(rs, next[rs])
 		excess += next[rs]
 	}
 	for _, rs := range slices.Backward(sets.all()) {

@@ -55,8 +55,8 @@ func recordOf(rs *appsv1.ReplicaSet) (r record) {
 	return r
 }
 
-// findStable returns the record of the current rollout, and the stable ReplicaSet. The ReplicaSet
-// is nil in these cases:
+// findStable returns the record of the current rollout, and the stable ReplicaSet. In a rollback to
+// the stable revision, that is the new ReplicaSet. The ReplicaSet is nil in these cases:
 //
 //   - The policy needs no stable ReplicaSet.
 //   - No rollout is in progress.
@@ -68,9 +68,12 @@ func findStable(d deployment, sets replicaSets, policy Policy) (record, *appsv1.
 	if !needsStable || hasBegun(sets) && isRolledOut(d, sets, sets.new, policy) {
 		return record{}, nil
 	}
-	stored, first := currentRecord(sets), record{Revision: newRevision(sets)}
+	stored, first := recordOf(sets.new), record{Revision: newRevision(sets)}
+	if stored.Revision != first.Revision {
+		stored = record{} // it belongs to an earlier rollout of the same template
+	}
 	if stored.isFirst() {
-		return stored, nil
+		return first, nil
 	}
 	if stable := sets.named(stored.Stable); stable != nil && stable != sets.new {
 		return stored, stable
@@ -118,14 +121,6 @@ func hasBegun(sets replicaSets) bool {
 	return sets.new != nil && revisions.NumberOf(sets.new) == newRevision(sets)
 }
 
-// currentRecord returns the stored record of the current rollout. It is zero if there is none.
-func currentRecord(sets replicaSets) record {
-	if stored := recordOf(sets.new); stored.Revision == newRevision(sets) {
-		return stored
-	}
-	return record{}
-}
-
 // previousReplicaSet returns the old ReplicaSet that the rollout replaces, or nil. Once a rollout
 // has begun, an empty ReplicaSet does not count: a policy that is added later must not bring back a
 // revision that is already replaced.
@@ -152,11 +147,8 @@ func stableOf(d deployment, sets replicaSets, rs *appsv1.ReplicaSet, policy Poli
 	if rec.Revision != revisions.NumberOf(rs) {
 		return rs
 	}
-	if stable := sets.named(rec.Stable); stable != nil {
+	if stable := sets.named(rec.Stable); stable != nil || rec.Aborted || rec.isFirst() {
 		return stable
-	}
-	if rec.Aborted || rec.isFirst() {
-		return nil
 	}
 	return rs
 }
@@ -214,7 +206,7 @@ func newRecord(d deployment, sets replicaSets, stable *appsv1.ReplicaSet, abort 
 // pods, so it does not count.
 func (sets replicaSets) named(name string) *appsv1.ReplicaSet {
 	for _, rs := range sets.all() {
-		if rs.Name == name && rs.DeletionTimestamp == nil {
+		if rs.Name == name && !isDeleted(rs) {
 			return rs
 		}
 	}
@@ -224,7 +216,7 @@ func (sets replicaSets) named(name string) *appsv1.ReplicaSet {
 // mostAvailable returns the ReplicaSet with the most available pods, or else with the most pods, or
 // else with the highest revision. It returns nil if there is none.
 func mostAvailable(list []*appsv1.ReplicaSet) *appsv1.ReplicaSet {
-	list = generic.Filter(list, func(rs *appsv1.ReplicaSet) bool { return rs.DeletionTimestamp == nil })
+	list = generic.Without(list, isDeleted)
 	if len(list) == 0 {
 		return nil
 	}

@@ -114,9 +114,14 @@ func keptAvailable(rs *appsv1.ReplicaSet, size int) int {
 	return max(0, int(rs.Status.AvailableReplicas)-deletedReady)
 }
 
+// lostAvailable returns how many available pods a scale-down to a size may delete.
+func lostAvailable(rs *appsv1.ReplicaSet, size int) int {
+	return keptAvailable(rs, replicas(rs)) - keptAvailable(rs, size)
+}
+
 // reliablyAvailable is how many available pods are sure to exist and to stay.
 func reliablyAvailable(rs *appsv1.ReplicaSet) int {
-	if isBehind(rs) || rs.DeletionTimestamp != nil {
+	if isBehind(rs) || isDeleted(rs) {
 		return 0
 	}
 	return keptAvailable(rs, replicas(rs))
@@ -133,8 +138,5 @@ func spareAvailable(sets replicaSets, goal target) int {
 // smallestSize is the smallest size at which the ReplicaSet loses no more than spare available
 // pods.
 func smallestSize(rs *appsv1.ReplicaSet, spare int) int {
-	current := replicas(rs)
-	return sort.Search(current, func(size int) bool {
-		return keptAvailable(rs, size) >= keptAvailable(rs, current)-spare
-	})
+	return sort.Search(replicas(rs), func(size int) bool { return lostAvailable(rs, size) <= spare })
 }

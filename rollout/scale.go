@@ -2,29 +2,20 @@ package rollout
 
 import (
 	"maps"
-	"reflect"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// scale gives the ReplicaSets their desired sizes, and keeps the revision and the annotations of
-// the new one up to date. In one plan the ReplicaSets shrink or they grow, never both. Otherwise a
-// host that carries out only a part of the plan could leave too many pods or too few.
-func scale(d deployment, sets replicaSets, goal target, desired sizes) plan.Result {
+// scale gives the ReplicaSets their next sizes, and keeps the revision and the annotations of
+// the new one up to date.
+func scale(d deployment, sets replicaSets, goal target, undone []plan.Undone) plan.Result {
+	desired := nextSizes(d, sets, goal, undone)
 	correctSizes(sets, goal, desired)
-	shrinks := false
-	for rs, size := range desired {
-		shrinks = shrinks || size < replicas(rs)
-	}
-	if shrinks {
-		maps.DeleteFunc(desired, func(rs *appsv1.ReplicaSet, size int) bool { return size > replicas(rs) })
-	}
 	var updates []plan.Action
 	for _, rs := range sets.all() {
 		size, listed := desired[rs]
@@ -32,8 +23,7 @@ func scale(d deployment, sets replicaSets, goal target, desired sizes) plan.Resu
 		if !isScaled && rs != sets.new {
 			continue
 		}
-		// Most plans change nothing here, so make only a shallow copy. The copy shares the maps and
-		// slices of the template, and reflect.DeepEqual does not have to walk them.
+		// Most plans change nothing here, so make only a shallow copy.
 		after, events := new(*rs), plan.Events{}
 		after.Annotations = maps.Clone(rs.Annotations)
 		if isScaled {
@@ -43,7 +33,8 @@ func scale(d deployment, sets replicaSets, goal target, desired sizes) plan.Resu
 		if rs == sets.new {
 			syncMetadata(d, sets.old, goal.record, after)
 		}
-		if !reflect.DeepEqual(rs, after) && !equality.Semantic.DeepEqual(rs, after) { // the first is faster
+		if isScaled || after.Spec.MinReadySeconds != rs.Spec.MinReadySeconds ||
+			!maps.Equal(after.Annotations, rs.Annotations) {
 			updates = append(updates, plan.Update{Before: rs.DeepCopy(), After: after.DeepCopy(), Events: events})
 		}
 	}
@@ -63,7 +54,7 @@ func correctSizes(sets replicaSets, goal target, desired sizes) {
 			continue
 		}
 		desired[rs] = max(size-excess, smallestSize(rs, spare))
-		spare -= keptAvailable(rs, replicas(rs)) - keptAvailable(rs, desired[rs])
+		spare -= lostAvailable(rs, desired[rs])
 		excess += desired[rs] - size
 	}
 }

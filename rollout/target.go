@@ -44,7 +44,7 @@ func applyPolicy(d deployment, sets replicaSets, observed Observed, policy Polic
 		goal.watchDeadline(d, sets, policy)
 	}
 	switch {
-	case goal.record.Aborted && !goal.record.isFirst():
+	case goal.record.Aborted:
 		goal.abort(sets)
 	case isRollingOut:
 		goal.split(d, sets, observed, policy)
@@ -64,12 +64,4 @@ func applyPolicy(d deployment, sets replicaSets, observed Observed, policy Polic
 		goal.condition = terminationCondition(d, sets, goal)
 	}
 	return goal
-}
-
-// finalSize is how many pods a ReplicaSet has when the target is reached.
-func (goal *target) finalSize(sets replicaSets, rs *appsv1.ReplicaSet) int {
-	if goal.final == nil && rs == sets.new {
-		return goal.pods
-	}
-	return goal.final[rs]
 }

@@ -37,9 +37,11 @@ func validate(d *appsv1.Deployment, now time.Time, policy Policy) field.ErrorLis
 }
 
 func validatePolicy(policy Policy, path *field.Path) field.ErrorList {
-	errs := speccheck.IntOrPercent(&policy.Partition, path.Child("partition"))
-	errs = append(errs, speccheck.NotMoreThan100Percent(&policy.Partition, path.Child("partition"))...)
-	errs = append(errs, speccheck.OneOf(path.Child("podReplacementPolicy"), policy.PodReplacementPolicy, "", TerminationStarted, TerminationComplete)...)
+	errs := slices.Concat(
+		speccheck.IntOrPercent(&policy.Partition, path.Child("partition")),
+		speccheck.NotMoreThan100Percent(&policy.Partition, path.Child("partition")),
+		speccheck.OneOf(path.Child("podReplacementPolicy"), policy.PodReplacementPolicy, "", TerminationStarted, TerminationComplete),
+	)
 	if policy.MakeRoomAfter.Duration < 0 {
 		errs = append(errs, field.Invalid(path.Child("makeRoomAfter"), policy.MakeRoomAfter.Duration.String(), "must be greater than or equal to 0"))
 	}
@@ -61,9 +63,11 @@ func validateStrategy(strategy appsv1.DeploymentStrategy, path *field.Path) fiel
 	default:
 		return speccheck.OneOf(path.Root().Child("strategy", "type"), strategy.Type, appsv1.RecreateDeploymentStrategyType, appsv1.RollingUpdateDeploymentStrategyType)
 	}
-	errs := speccheck.IntOrPercent(limits.MaxUnavailable, path.Child("maxUnavailable"))
-	errs = append(errs, speccheck.IntOrPercent(limits.MaxSurge, path.Child("maxSurge"))...)
-	errs = append(errs, speccheck.NotMoreThan100Percent(limits.MaxUnavailable, path.Child("maxUnavailable"))...)
+	errs := slices.Concat(
+		speccheck.IntOrPercent(limits.MaxUnavailable, path.Child("maxUnavailable")),
+		speccheck.IntOrPercent(limits.MaxSurge, path.Child("maxSurge")),
+		speccheck.NotMoreThan100Percent(limits.MaxUnavailable, path.Child("maxUnavailable")),
+	)
 	if isZero(limits.MaxUnavailable) && isZero(limits.MaxSurge) {
 		errs = append(errs, field.Invalid(path.Child("maxUnavailable"), limits.MaxUnavailable.String(), "may not be 0 when `maxSurge` is 0"))
 	}

@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -38,12 +37,12 @@ func waits(
 	case stopped != nil && stopped.wait.For != "":
 		wait(stopped.wait.For, "%s", stopped.wait.Reason)
 	case isComplete(d, sets, goal, status):
-	case d.Spec.Paused && (sets.new == nil || slices.ContainsFunc(sets.old, func(rs *appsv1.ReplicaSet) bool { return replicas(rs) > 0 })):
+	case d.Spec.Paused && (sets.new == nil || sum(sets.old, replicas) > 0):
 		wait(plan.WaitPerson, "the Deployment is paused: resume it to go on")
 	case stopped.isPartitionReached() && int(status.Replicas) == goal.pods && int(status.AvailableReplicas) == goal.pods:
 	case d.recreate && sets.oldPodsMayRun():
 		wait(plan.WaitPodGone, "old pods still run: with the strategy Recreate, new pods start after they are gone")
-	case sets.new != nil && sets.new.DeletionTimestamp != nil:
+	case sets.new != nil && isDeleted(sets.new):
 		result.Actions = append(result.Actions, waitUntilGone(sets.new))
 	case available < updated:
 		wait(plan.WaitPodReady, "%d of %d new pods are available%s", available, updated, whyNotAvailable(d, sets.new, status, sets.pods))
