@@ -24,7 +24,11 @@ func shop() (*appsv1.Deployment, []*appsv1.ReplicaSet) {
 	}
 	deployment := &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "shop", UID: "7d0e"},
-		Spec:       appsv1.DeploymentSpec{Replicas: new(int32(10)), Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: template("shop:2")},
+		Spec: appsv1.DeploymentSpec{
+			Replicas: new(int32(10)),
+			Selector: &metav1.LabelSelector{MatchLabels: labels},
+			Template: template("shop:2"),
+		},
 	}
 	replicaSet := func(revision string, replicas, available int32) *appsv1.ReplicaSet {
 		return &appsv1.ReplicaSet{

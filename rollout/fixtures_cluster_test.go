@@ -67,7 +67,11 @@ func begin(t *testing.T, nodes int, replicas int32, policy string, edits ...edit
 
 func (s *story) begin(replicas int32, policy string, edits ...editDeployment) *story {
 	d := web(replicas)
-	d.ObjectMeta = metav1.ObjectMeta{Namespace: "default", Name: "web", Annotations: map[string]string{workloads.PolicyAnnotation: policy}}
+	d.ObjectMeta = metav1.ObjectMeta{
+		Namespace:   "default",
+		Name:        "web",
+		Annotations: map[string]string{workloads.PolicyAnnotation: policy},
+	}
 	d.Spec.Template, d.Spec.Strategy = template("v1"), appsv1.DeploymentStrategy{}
 	for _, edit := range edits {
 		edit(d)
@@ -249,15 +253,22 @@ func (s *story) drain(image string) {
 	s.t.Helper()
 	_, _ = s.Create(&policyv1.PodDisruptionBudget{ // it may exist already
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
-		Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(0)), Selector: s.web().Spec.Selector},
+		Spec: policyv1.PodDisruptionBudgetSpec{
+			MaxUnavailable: new(intstr.FromInt32(0)),
+			Selector:       s.web().Spec.Selector,
+		},
 	})
 	s.Advance(time.Second)
 	pods := sim.List[*corev1.Pod](s.Cluster, "default")
-	node := pods[slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.Containers[0].Image == image })].Spec.NodeName
+	node := pods[slices.IndexFunc(pods, func(pod *corev1.Pod) bool {
+		return pod.Spec.Containers[0].Image == image
+	})].Spec.NodeName
 	s.must(sim.Edit(s.Cluster, "", node, func(n *corev1.Node) { n.Spec.Unschedulable = true }))
 	s.log = append(s.log, "drain "+node)
 	for range 100 {
-		pods = slices.DeleteFunc(sim.List[*corev1.Pod](s.Cluster, "default"), func(pod *corev1.Pod) bool { return pod.Spec.NodeName != node })
+		pods = slices.DeleteFunc(sim.List[*corev1.Pod](s.Cluster, "default"), func(pod *corev1.Pod) bool {
+			return pod.Spec.NodeName != node
+		})
 		for _, pod := range pods {
 			_ = s.RequestEviction("default", pod.Name) // the budget may refuse
 		}
@@ -281,7 +292,9 @@ func updated(t *testing.T, nodes int, d *appsv1.Deployment, policy rollout.Polic
 		t.Fatal(err)
 	}
 	c.Advance(time.Minute)
-	if err := sim.Edit(c, "default", "web", func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "v2" }); err != nil {
+	if err := sim.Edit(c, "default", "web", func(d *appsv1.Deployment) {
+		d.Spec.Template.Spec.Containers[0].Image = "v2"
+	}); err != nil {
 		t.Fatal(err)
 	}
 	return c

@@ -29,7 +29,10 @@ func withSpec(subject plantest.Subject, change func(*appsv1.DeploymentSpec)) pla
 
 func withoutSurge(subject plantest.Subject) plantest.Subject {
 	return withSpec(subject, func(spec *appsv1.DeploymentSpec) {
-		spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(0)), MaxUnavailable: new(intstr.FromInt32(1))}
+		spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
+			MaxSurge:       new(intstr.FromInt32(0)),
+			MaxUnavailable: new(intstr.FromInt32(1)),
+		}
 	})
 }
 
@@ -59,7 +62,9 @@ func besideCanary(edit plantest.Edit) plantest.Edit {
 }
 
 func onlyAt(replicas int32, edit plantest.Edit) plantest.Edit {
-	return only(edit, func(d *appsv1.Deployment) bool { return *d.Spec.Replicas == replicas && d.Status.Replicas == replicas })
+	return only(edit, func(d *appsv1.Deployment) bool {
+		return *d.Spec.Replicas == replicas && d.Status.Replicas == replicas
+	})
 }
 
 // duringSurge restricts an edit to a rollout that has started a pod.
@@ -119,7 +124,9 @@ func reachingAnyway(surge, count int, image string, subject plantest.Subject) pl
 // draining adds two nodes, and a user may drain the first node. The drain has to end.
 func draining(subject plantest.Subject) plantest.Subject {
 	subject = withNodes(subject, "node-1", "node-2")
-	subject.Edits = append(subject.Edits, plantest.EditOf("kubectl cordon node-1", "node-1", func(node *corev1.Node) { node.Spec.Unschedulable = true }))
+	subject.Edits = append(subject.Edits, plantest.EditOf("kubectl cordon node-1", "node-1", func(node *corev1.Node) {
+		node.Spec.Unschedulable = true
+	}))
 	reached := subject.Goal
 	subject.Goal = func(at plantest.Snapshot) error {
 		for _, pod := range plantest.All[*corev1.Pod](at) {

@@ -60,8 +60,11 @@ func limits(maxSurge, maxUnavailable any) editDeployment {
 	parse := func(value any) *intstr.IntOrString { return new(intstr.Parse(fmt.Sprint(value))) }
 	return func(d *appsv1.Deployment) {
 		d.Spec.Strategy = appsv1.DeploymentStrategy{
-			Type:          appsv1.RollingUpdateDeploymentStrategyType,
-			RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: parse(maxSurge), MaxUnavailable: parse(maxUnavailable)},
+			Type: appsv1.RollingUpdateDeploymentStrategyType,
+			RollingUpdate: &appsv1.RollingUpdateDeployment{
+				MaxSurge:       parse(maxSurge),
+				MaxUnavailable: parse(maxUnavailable),
+			},
 		}
 	}
 }
@@ -226,7 +229,11 @@ func runPolicies(t *testing.T, tests []policyTest) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			for policy, want := range map[rollout.Policy]string{test.policy: test.want, {}: test.without} {
-				result, err := rollout.Plan(test.d, rollout.Observed{Now: now, ReplicaSets: test.sets, Pods: test.pods}, policy)
+				result, err := rollout.Plan(test.d, rollout.Observed{
+					Now:         now,
+					ReplicaSets: test.sets,
+					Pods:        test.pods,
+				}, policy)
 				if got := summary(result.Actions); err != nil || got != want {
 					t.Errorf("with %+v: got %q, %v, want %q", policy, got, err, want)
 				}

@@ -175,11 +175,26 @@ func TestCleanUpHistory(t *testing.T) {
 		{name: "all are kept", d: web(3, keep(2147483647)), sets: four(), want: ""},
 		{name: "not before the rollout is complete", d: web(4, keep(1)), sets: four(), want: "v2 3->4"},
 		{name: "nor while an old pod exists", d: web(3, keep(1)), sets: four(withPods(1)), want: ""},
-		{name: "while the Deployment is paused", d: web(3, paused, keep(1)), sets: sets(set("v1 0/0/0"), set("v3 0/0/0"), set("v4 3/1/1")), want: "delete v1, delete v3"},
-		{name: "a ReplicaSet that may have pods stays, and no other goes instead", d: web(3, paused, keep(1)), sets: four(withPods(1)), want: "delete v3"},
+		{
+			name: "while the Deployment is paused",
+			d:    web(3, paused, keep(1)),
+			sets: sets(set("v1 0/0/0"), set("v3 0/0/0"), set("v4 3/1/1")),
+			want: "delete v1, delete v3",
+		},
+		{
+			name: "a ReplicaSet that may have pods stays, and no other goes instead",
+			d:    web(3, paused, keep(1)),
+			sets: four(withPods(1)),
+			want: "delete v3",
+		},
 		{name: "terminating pods count", d: web(3, keep(1)), sets: four(terminating(1)), want: "delete v3"},
 		{name: "a status behind its spec proves nothing", d: web(3, keep(1)), sets: four(behind), want: "delete v3"},
-		{name: "a ReplicaSet that is being deleted is not kept", d: web(3, keep(1)), sets: four(vanishing), want: "delete v3"},
+		{
+			name: "a ReplicaSet that is being deleted is not kept",
+			d:    web(3, keep(1)),
+			sets: four(vanishing),
+			want: "delete v3",
+		},
 	})
 }
 

@@ -119,18 +119,52 @@ func TestAbortOnDeadline(t *testing.T) {
 	}
 	policy := rollout.Policy{AbortOnDeadline: true}
 	runPolicies(t, []policyTest{
-		{name: "the new pods go", d: web(4, failed("web-v2")), sets: sets(set("v1 3/3/3"), set("v2 2/0/0")), policy: policy, want: "v2 2->0"},
-		{name: "the old ones come back", d: web(4, failed("web-v2")), sets: sets(set("v1 3/3/3"), set("v2 0/0/0")), policy: policy, want: "annotate v2, v1 3->4", without: "v2 0->2"},
-		{name: "and stay", d: web(4, failed("web-v2")), sets: sets(set("v1 4/4/4"), set("v2 0/0/0")), policy: policy, want: "annotate v2", without: "v2 0->1"},
-		{name: "another template begins a rollout", d: web(4, failed("web-v1")), sets: sets(set("v0 4/4/4"), set("v1 0/0/0")), policy: policy, want: "create 1", without: "create 1"},
-		{name: "without old pods the new ones stay", d: web(4, failed("web-v2")), sets: sets(set("v1 0/0/0"), set("v2 4/0/0")), policy: policy},
+		{
+			name:   "the new pods go",
+			d:      web(4, failed("web-v2")),
+			sets:   sets(set("v1 3/3/3"), set("v2 2/0/0")),
+			policy: policy,
+			want:   "v2 2->0",
+		},
+		{
+			name:    "the old ones come back",
+			d:       web(4, failed("web-v2")),
+			sets:    sets(set("v1 3/3/3"), set("v2 0/0/0")),
+			policy:  policy,
+			want:    "annotate v2, v1 3->4",
+			without: "v2 0->2",
+		},
+		{
+			name:    "and stay",
+			d:       web(4, failed("web-v2")),
+			sets:    sets(set("v1 4/4/4"), set("v2 0/0/0")),
+			policy:  policy,
+			want:    "annotate v2",
+			without: "v2 0->1",
+		},
+		{
+			name:    "another template begins a rollout",
+			d:       web(4, failed("web-v1")),
+			sets:    sets(set("v0 4/4/4"), set("v1 0/0/0")),
+			policy:  policy,
+			want:    "create 1",
+			without: "create 1",
+		},
+		{
+			name:   "without old pods the new ones stay",
+			d:      web(4, failed("web-v2")),
+			sets:   sets(set("v1 0/0/0"), set("v2 4/0/0")),
+			policy: policy,
+		},
 	})
 }
 
 // An image that cannot be pulled.
 func TestFailedRollout(t *testing.T) {
 	for policy, want := range map[rollout.Policy]map[string]int{{}: {"v1": 3, "v2": 2}, {AbortOnDeadline: true}: {"v1": 4}} {
-		c := updated(t, 3, web(4, func(d *appsv1.Deployment) { d.Spec.ProgressDeadlineSeconds = new(int32(60)) }), policy)
+		c := updated(t, 3, web(4, func(d *appsv1.Deployment) {
+			d.Spec.ProgressDeadlineSeconds = new(int32(60))
+		}), policy)
 		c.SetImage("v2", components.Behavior{Missing: true})
 		c.Advance(time.Hour)
 		got := map[string]int{}
@@ -140,7 +174,9 @@ func TestFailedRollout(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("with %+v (-want +got):\n%s", policy, diff)
 		}
-		if err := sim.Edit(c, "default", "web", func(d *appsv1.Deployment) { d.Spec.Template = template("v3") }); err != nil {
+		if err := sim.Edit(c, "default", "web", func(d *appsv1.Deployment) {
+			d.Spec.Template = template("v3")
+		}); err != nil {
 			t.Fatal(err)
 		}
 		if c.Advance(time.Minute); !isDone(t, c) {

@@ -30,12 +30,48 @@ func TestSurgeOnDrain(t *testing.T) {
 		leaving []*corev1.Pod
 		want    string
 	}{
-		{"a replacement for each pod", web(5, limits(3, 0)), sets(set("v2 5/5/5")), drained(set("v2 5/5/5"), 2), "v2 5->7"},
-		{"no more than the surge", web(5, limits(3, 0)), sets(set("v2 5/5/5")), drained(set("v2 5/5/5"), 4), "v2 5->8"},
-		{"none without a surge", web(5, limits(0, 1)), sets(set("v2 5/5/5")), drained(set("v2 5/5/5"), 1), ""},
-		{"nor for pods of others", web(5), sets(set("v2 5/5/5")), drained(set("v3 1/1/1"), 1), ""},
-		{"when the last pod has left, D pods stay", web(5), sets(set("v2 6/5/5")), podOf(set("v2 6/5/5"), corev1.PodRunning), "v2 6->5"},
-		{"in the middle of a rollout the new version replaces", web(5, limits(2, 0)), sets(set("v1 1/1/1"), set("v2 5/5/5")), drained(set("v1 1/1/1"), 1), "v2 5->6"},
+		{
+			name:    "a replacement for each pod",
+			d:       web(5, limits(3, 0)),
+			sets:    sets(set("v2 5/5/5")),
+			leaving: drained(set("v2 5/5/5"), 2),
+			want:    "v2 5->7",
+		},
+		{
+			name:    "no more than the surge",
+			d:       web(5, limits(3, 0)),
+			sets:    sets(set("v2 5/5/5")),
+			leaving: drained(set("v2 5/5/5"), 4),
+			want:    "v2 5->8",
+		},
+		{
+			name:    "none without a surge",
+			d:       web(5, limits(0, 1)),
+			sets:    sets(set("v2 5/5/5")),
+			leaving: drained(set("v2 5/5/5"), 1),
+			want:    "",
+		},
+		{
+			name:    "nor for pods of others",
+			d:       web(5),
+			sets:    sets(set("v2 5/5/5")),
+			leaving: drained(set("v3 1/1/1"), 1),
+			want:    "",
+		},
+		{
+			name:    "when the last pod has left, D pods stay",
+			d:       web(5),
+			sets:    sets(set("v2 6/5/5")),
+			leaving: podOf(set("v2 6/5/5"), corev1.PodRunning),
+			want:    "v2 6->5",
+		},
+		{
+			name:    "in the middle of a rollout the new version replaces",
+			d:       web(5, limits(2, 0)),
+			sets:    sets(set("v1 1/1/1"), set("v2 5/5/5")),
+			leaving: drained(set("v1 1/1/1"), 1),
+			want:    "v2 5->6",
+		},
 	} {
 		for _, isOn := range []bool{true, false} {
 			observed := rollout.Observed{Now: now, ReplicaSets: test.sets, Leaving: test.leaving}

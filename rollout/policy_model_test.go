@@ -150,8 +150,10 @@ func (h *history) failOnce(skip int) {
 
 func (h *history) randomEvent() {
 	happen(h.chance, map[string]event{
-		"set a good image":            {weight: 2, happen: func() { h.setImage(h.newImage(goodImage), 0) }},
-		"set any image":               {weight: 2, happen: func() { h.setImage(h.newImage(pick(h.chance, imageKinds...)), 0) }},
+		"set a good image": {weight: 2, happen: func() { h.setImage(h.newImage(goodImage), 0) }},
+		"set any image": {weight: 2, happen: func() {
+			h.setImage(h.newImage(pick(h.chance, imageKinds...)), 0)
+		}},
 		"revert":                      {weight: 1, happen: func() { h.setImage(cmp.Or(h.stable, h.current), 0) }},
 		"roll back further":           {weight: 2, happen: func() { h.setImage(cmp.Or(h.former, h.current), 0) }},
 		"scale":                       {weight: 1, happen: func() { h.setReplicas(pick(h.chance, 2, 3, 5)) }},

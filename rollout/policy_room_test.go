@@ -19,15 +19,59 @@ func TestMakeRoomAfter(t *testing.T) {
 	old, new := set("v1 3/3/3"), set("v2 1/0/0")
 	waiting := []*corev1.Pod{unscheduled(new, time.Minute)}
 	runPolicies(t, []policyTest{
-		{name: "one old pod goes", d: web(3, limits(1, 0)), sets: sets(old, new), pods: waiting, policy: policy, want: "v1 3->2"},
-		{name: "and no other", d: web(3, limits(1, 0)), sets: sets(set("v1 2/2/2"), set("v2 2/0/0")), pods: waiting, policy: policy},
-		{name: "not before its time", d: web(3, limits(1, 0)), sets: sets(old, new), pods: []*corev1.Pod{unscheduled(new, time.Minute-1)}, policy: policy},
-		{name: "nor for an old pod", d: web(3, limits(1, 0)), sets: sets(old, new), pods: []*corev1.Pod{unscheduled(old, time.Hour)}, policy: policy},
-		{name: "the only pod goes, too", d: web(1, limits(1, 0)), sets: sets(set("v1 1/1/1"), new), pods: waiting, policy: policy, want: "v1 1->0"},
-		{name: "maxUnavailable may allow more", d: web(4, limits(1, 2)), sets: sets(set("v1 4/4/4"), new), pods: waiting, policy: policy, want: "v1 4->2", without: "v1 4->2"},
+		{
+			name:   "one old pod goes",
+			d:      web(3, limits(1, 0)),
+			sets:   sets(old, new),
+			pods:   waiting,
+			policy: policy,
+			want:   "v1 3->2",
+		},
+		{
+			name:   "and no other",
+			d:      web(3, limits(1, 0)),
+			sets:   sets(set("v1 2/2/2"), set("v2 2/0/0")),
+			pods:   waiting,
+			policy: policy,
+		},
+		{
+			name:   "not before its time",
+			d:      web(3, limits(1, 0)),
+			sets:   sets(old, new),
+			pods:   []*corev1.Pod{unscheduled(new, time.Minute-1)},
+			policy: policy,
+		},
+		{
+			name:   "nor for an old pod",
+			d:      web(3, limits(1, 0)),
+			sets:   sets(old, new),
+			pods:   []*corev1.Pod{unscheduled(old, time.Hour)},
+			policy: policy,
+		},
+		{
+			name:   "the only pod goes, too",
+			d:      web(1, limits(1, 0)),
+			sets:   sets(set("v1 1/1/1"), new),
+			pods:   waiting,
+			policy: policy,
+			want:   "v1 1->0",
+		},
+		{
+			name:    "maxUnavailable may allow more",
+			d:       web(4, limits(1, 2)),
+			sets:    sets(set("v1 4/4/4"), new),
+			pods:    waiting,
+			policy:  policy,
+			want:    "v1 4->2",
+			without: "v1 4->2",
+		},
 	})
 
-	result, err := rollout.Plan(web(3, limits(1, 0)), rollout.Observed{Now: now, ReplicaSets: sets(old, new), Pods: []*corev1.Pod{unscheduled(new, time.Second)}}, policy)
+	result, err := rollout.Plan(web(3, limits(1, 0)), rollout.Observed{
+		Now:         now,
+		ReplicaSets: sets(old, new),
+		Pods:        []*corev1.Pod{unscheduled(new, time.Second)},
+	}, policy)
 	if want := now.Add(59 * time.Second); err != nil || !result.Wake.Equal(want) {
 		t.Errorf("wakes at %s, want %s (%v)", result.Wake, want, err)
 	}
@@ -67,7 +111,9 @@ func TestWhenRoomIsMade(t *testing.T) {
 		"another scheduler":      {func(_ *story, pod *corev1.PodSpec) { pod.SchedulerName = "other" }, "v1:1 v2:1"},
 		"a missing claim": {func(_ *story, pod *corev1.PodSpec) {
 			claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "typo"}
-			pod.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}}}
+			pod.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{
+				PersistentVolumeClaim: claim,
+			}}}
 		}, "v1:1 v2:1"},
 		"a cordoned node": {func(s *story, _ *corev1.PodSpec) {
 			s.must(sim.Edit(s.Cluster, "", "node1", func(n *corev1.Node) { n.Spec.Unschedulable = true }))
@@ -129,7 +175,9 @@ var roomChanges = []struct {
 	}},
 	{"another claim", true, func(f *fullNode) {
 		claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"}
-		f.newPod().Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}}}
+		f.newPod().Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{
+			PersistentVolumeClaim: claim,
+		}}}
 	}},
 	{"another pod affinity", true, func(f *fullNode) {
 		f.newPod().Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{

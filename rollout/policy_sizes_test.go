@@ -68,7 +68,10 @@ func TestScaleUpOfACanary(t *testing.T) {
 // The new pods are fine, so why has to look at the old ones.
 func TestBrokenStablePodsHoldARollout(t *testing.T) {
 	s := begin(t, 3, 4, "partition: 50%", func(d *appsv1.Deployment) {
-		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0))}
+		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
+			MaxSurge:       new(intstr.FromInt32(1)),
+			MaxUnavailable: new(intstr.FromInt32(0)),
+		}
 	})
 	s.image("v2", 5*minute)
 	for _, pod := range sim.List[*corev1.Pod](s.Cluster, "default") {
@@ -104,16 +107,85 @@ func TestCanaryThatCannotShrink(t *testing.T) {
 func TestPartition(t *testing.T) {
 	policy := rollout.Policy{Partition: intstr.FromInt32(8)}
 	runPolicies(t, []policyTest{
-		{name: "a canary begins with the surge", d: web(10), sets: sets(set("v1 10/10/10")), policy: policy, want: "create 1", without: "create 1"},
-		{name: "no more new pods than there should be", d: web(10, limits(5, 0)), sets: sets(set("v1 10/10/10")), policy: policy, want: "create 2", without: "create 5"},
-		{name: "old pods go for the new ones", d: web(10, limits(5, 0)), sets: sets(set("v1 10/10/10"), set("v2 2/2/2")), policy: policy, want: "annotate v2, v1 10->8", without: "v2 2->5"},
-		{name: "the others stay", d: web(10), sets: sets(set("v1 8/8/8"), set("v2 2/2/2")), policy: policy, want: "annotate v2", without: "v2 2->3"},
-		{name: "even if they are broken", d: web(10), sets: sets(set("v1 8/0/0"), set("v2 2/2/2")), policy: policy, want: "annotate v2", without: "v2 2->3"},
-		{name: "an earlier canary goes first", d: web(10, limits(0, 2)), sets: sets(set("v0 8/8/8"), set("v1 2/2/2"), set("v2 0/0/0")), policy: policy, want: "annotate v2, v1 2->0", without: "v0 8->6"},
-		{name: "an undo replaces all pods", d: web(10, limits(2, 0)), sets: sets(set("v3 2/2/2"), set("v2 10/10/10")), policy: policy, want: "annotate v2, v3 2->0", without: "annotate v2, v3 2->0"},
-		{name: "the first ReplicaSet gets all pods", d: web(10), policy: policy, want: "create 10", without: "create 10"},
-		{name: "scaling down spares the old pods", d: web(8), sets: sets(set("v1 8/8/8"), set("v2 2/2/2")), policy: policy, want: "v2 2->0", without: "v1 8->5"},
-		{name: "Recreate has no partition", d: web(10, recreate), sets: sets(set("v1 10/10/10")), policy: policy, want: "v1 10->0", without: "v1 10->0"},
+		{
+			name:    "a canary begins with the surge",
+			d:       web(10),
+			sets:    sets(set("v1 10/10/10")),
+			policy:  policy,
+			want:    "create 1",
+			without: "create 1",
+		},
+		{
+			name:    "no more new pods than there should be",
+			d:       web(10, limits(5, 0)),
+			sets:    sets(set("v1 10/10/10")),
+			policy:  policy,
+			want:    "create 2",
+			without: "create 5",
+		},
+		{
+			name:    "old pods go for the new ones",
+			d:       web(10, limits(5, 0)),
+			sets:    sets(set("v1 10/10/10"), set("v2 2/2/2")),
+			policy:  policy,
+			want:    "annotate v2, v1 10->8",
+			without: "v2 2->5",
+		},
+		{
+			name:    "the others stay",
+			d:       web(10),
+			sets:    sets(set("v1 8/8/8"), set("v2 2/2/2")),
+			policy:  policy,
+			want:    "annotate v2",
+			without: "v2 2->3",
+		},
+		{
+			name:    "even if they are broken",
+			d:       web(10),
+			sets:    sets(set("v1 8/0/0"), set("v2 2/2/2")),
+			policy:  policy,
+			want:    "annotate v2",
+			without: "v2 2->3",
+		},
+		{
+			name:    "an earlier canary goes first",
+			d:       web(10, limits(0, 2)),
+			sets:    sets(set("v0 8/8/8"), set("v1 2/2/2"), set("v2 0/0/0")),
+			policy:  policy,
+			want:    "annotate v2, v1 2->0",
+			without: "v0 8->6",
+		},
+		{
+			name:    "an undo replaces all pods",
+			d:       web(10, limits(2, 0)),
+			sets:    sets(set("v3 2/2/2"), set("v2 10/10/10")),
+			policy:  policy,
+			want:    "annotate v2, v3 2->0",
+			without: "annotate v2, v3 2->0",
+		},
+		{
+			name:    "the first ReplicaSet gets all pods",
+			d:       web(10),
+			policy:  policy,
+			want:    "create 10",
+			without: "create 10",
+		},
+		{
+			name:    "scaling down spares the old pods",
+			d:       web(8),
+			sets:    sets(set("v1 8/8/8"), set("v2 2/2/2")),
+			policy:  policy,
+			want:    "v2 2->0",
+			without: "v1 8->5",
+		},
+		{
+			name:    "Recreate has no partition",
+			d:       web(10, recreate),
+			sets:    sets(set("v1 10/10/10")),
+			policy:  policy,
+			want:    "v1 10->0",
+			without: "v1 10->0",
+		},
 	})
 }
 
@@ -214,7 +286,13 @@ func TestScaleUpWithBrokenTemplateProperties(t *testing.T) {
 		},
 		"the scale-up is refused once": func(s *story) {
 			s.scale(6, 5*minute)
-			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Kind: "ReplicaSet", Times: 1, Answer: apiserver.OverQuota})
+			s.Fail(sim.Fault{
+				Host:   "deployment",
+				Verb:   "update",
+				Kind:   "ReplicaSet",
+				Times:  1,
+				Answer: apiserver.OverQuota,
+			})
 		},
 		"there are no pods": func(s *story) { s.scale(0, 5*minute) },
 	}
@@ -275,7 +353,12 @@ func (u scaleUps) check(t *testing.T) {
 						s.image(image, 5*minute)
 					}
 					if refusals > 0 {
-						s.Fail(sim.Fault{Host: "deployment", Verb: "update", Times: refusals, Answer: apiserver.OverQuota})
+						s.Fail(sim.Fault{
+							Host:   "deployment",
+							Verb:   "update",
+							Times:  refusals,
+							Answer: apiserver.OverQuota,
+						})
 					}
 					s.edit("one edit", 5*minute, func(d *appsv1.Deployment) {
 						d.Spec.Replicas, d.Spec.Template = &replicas, template("bad")

@@ -50,7 +50,9 @@ var outages = []plannertest.Outage{
 		}
 	})},
 	{Search: plannertest.Search{Name: "a crash loop is ready for less than minReadySeconds", Scope: plantest.Scope{
-		Subject: reaching("web:1", withSpec(webOf(1, update("web:2")), func(spec *appsv1.DeploymentSpec) { spec.MinReadySeconds = 30 })),
+		Subject: reaching("web:1", withSpec(webOf(1, update("web:2")), func(spec *appsv1.DeploymentSpec) {
+			spec.MinReadySeconds = 30
+		})),
 		Policy:  rollout.Policy{AbortOnDeadline: true},
 		Defects: map[string]plantest.Defect{"web:2": plantest.CrashLoops},
 		Pause:   4 * time.Minute,
@@ -119,10 +121,14 @@ func TestOutageMutants(t *testing.T) { plannertest.CheckOutageMutants(t, outages
 
 // forgetsAtZero knows the rollout only as long as a ReplicaSet has pods.
 func forgetsAtZero(healthy plannertest.Planner, w plan.Object, observed workloads.Observed) (workloads.Result, error) {
-	if slices.ContainsFunc(observed.List("ReplicaSet"), func(rs plan.Object) bool { return *rs.(*appsv1.ReplicaSet).Spec.Replicas > 0 }) {
+	if slices.ContainsFunc(observed.List("ReplicaSet"), func(rs plan.Object) bool {
+		return *rs.(*appsv1.ReplicaSet).Spec.Replicas > 0
+	}) {
 		return healthy(w, observed)
 	}
-	return seeingReplicaSets(func(rs *appsv1.ReplicaSet) { delete(rs.Annotations, "kubeplan.io/rollout") })(healthy, w, observed)
+	return seeingReplicaSets(func(rs *appsv1.ReplicaSet) {
+		delete(rs.Annotations, "kubeplan.io/rollout")
+	})(healthy, w, observed)
 }
 
 // troubles are searches in which two things go wrong at the same time, or two policies meet.

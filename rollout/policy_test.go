@@ -17,17 +17,68 @@ func TestPodReplacementPolicy(t *testing.T) {
 	complete := rollout.Policy{PodReplacementPolicy: rollout.TerminationComplete}
 	started := rollout.Policy{PodReplacementPolicy: rollout.TerminationStarted}
 	runPolicies(t, []policyTest{
-		{name: "a new pod waits until an old one is gone", d: web(3, limits(1, 0)), sets: sets(set("v1 2/2/2", terminating(1)), set("v2 1/1/1")), policy: complete, without: "v2 1->2"},
-		{name: "the surge may be used", d: web(3, limits(2, 0)), sets: sets(set("v1 2/2/2", terminating(1)), set("v2 1/1/1")), policy: complete, want: "v2 1->2", without: "v2 1->3"},
-		{name: "a new ReplicaSet begins with fewer pods", d: web(3, limits(2, 0)), sets: sets(set("v1 3/3/3", terminating(1))), policy: complete, want: "create 1", without: "create 2"},
-		{name: "scaling up waits, too", d: web(5, limits(0, 1)), sets: sets(set("v2 1/1/1", terminating(2), scaledFor("3", "3"))), policy: complete, want: "v2 1->3", without: "v2 1->5"},
-		{name: "also for pods that are about to be deleted", d: web(5, limits(0, 1)), sets: sets(set("v2 1/1/1", withPods(3), scaledFor("3", "3"))), policy: complete, want: "v2 1->3", without: "v2 1->5"},
-		{name: "Recreate need not wait", d: web(3, recreate), sets: sets(set("v1 0/0/0", terminating(3))), pods: podOf(set("v1 0/0/0"), corev1.PodRunning), policy: started, want: "create 3"},
-		{name: "but for pods that are not being deleted yet", d: web(3, recreate), sets: sets(set("v1 0/0/0", withPods(1))), policy: started},
+		{
+			name:    "a new pod waits until an old one is gone",
+			d:       web(3, limits(1, 0)),
+			sets:    sets(set("v1 2/2/2", terminating(1)), set("v2 1/1/1")),
+			policy:  complete,
+			without: "v2 1->2",
+		},
+		{
+			name:    "the surge may be used",
+			d:       web(3, limits(2, 0)),
+			sets:    sets(set("v1 2/2/2", terminating(1)), set("v2 1/1/1")),
+			policy:  complete,
+			want:    "v2 1->2",
+			without: "v2 1->3",
+		},
+		{
+			name:    "a new ReplicaSet begins with fewer pods",
+			d:       web(3, limits(2, 0)),
+			sets:    sets(set("v1 3/3/3", terminating(1))),
+			policy:  complete,
+			want:    "create 1",
+			without: "create 2",
+		},
+		{
+			name:    "scaling up waits, too",
+			d:       web(5, limits(0, 1)),
+			sets:    sets(set("v2 1/1/1", terminating(2), scaledFor("3", "3"))),
+			policy:  complete,
+			want:    "v2 1->3",
+			without: "v2 1->5",
+		},
+		{
+			name:    "also for pods that are about to be deleted",
+			d:       web(5, limits(0, 1)),
+			sets:    sets(set("v2 1/1/1", withPods(3), scaledFor("3", "3"))),
+			policy:  complete,
+			want:    "v2 1->3",
+			without: "v2 1->5",
+		},
+		{
+			name:   "Recreate need not wait",
+			d:      web(3, recreate),
+			sets:   sets(set("v1 0/0/0", terminating(3))),
+			pods:   podOf(set("v1 0/0/0"), corev1.PodRunning),
+			policy: started,
+			want:   "create 3",
+		},
+		{
+			name:   "but for pods that are not being deleted yet",
+			d:      web(3, recreate),
+			sets:   sets(set("v1 0/0/0", withPods(1))),
+			policy: started,
+		},
 	})
 	for policy, want := range map[rollout.Policy]string{{}: "NewReplicaSetAvailable", complete: "NewReplicaSetCreated"} {
-		result, err := rollout.Plan(web(1), rollout.Observed{Now: now, ReplicaSets: sets(set("v1 0/0/0", terminating(1)), set("v2 1/1/1"))}, policy)
-		if err != nil || !slices.ContainsFunc(result.Status.Conditions, func(c appsv1.DeploymentCondition) bool { return c.Reason == want }) {
+		result, err := rollout.Plan(web(1), rollout.Observed{
+			Now:         now,
+			ReplicaSets: sets(set("v1 0/0/0", terminating(1)), set("v2 1/1/1")),
+		}, policy)
+		if err != nil || !slices.ContainsFunc(result.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
+			return c.Reason == want
+		}) {
 			t.Errorf("with %+v and a terminating pod: %+v, %v, want %s", policy, result.Status.Conditions, err, want)
 		}
 	}

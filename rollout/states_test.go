@@ -58,7 +58,9 @@ var scopes = []plannertest.Search{
 		Always:  neverMoreThanSurge,
 		Sometimes: map[string]func(plantest.Snapshot) bool{
 			"a new pod waits until an old one is gone": func(at plantest.Snapshot) bool {
-				isDeleted := slices.ContainsFunc(at.List("Pod"), func(pod plan.Object) bool { return pod.GetDeletionTimestamp() != nil })
+				isDeleted := slices.ContainsFunc(at.List("Pod"), func(pod plan.Object) bool {
+					return pod.GetDeletionTimestamp() != nil
+				})
 				return isDeleted && len(at.List("Pod")) == int(*at.Workload.(*appsv1.Deployment).Spec.Replicas)+1
 			},
 			"the rollout ends with an old pod": endsWithOldPod,
@@ -72,7 +74,9 @@ var scopes = []plannertest.Search{
 		Sometimes: map[string]func(plantest.Snapshot) bool{
 			"the rollout ends with an old pod": endsWithOldPod,
 			"the last old pod is lost when the others are updated": func(at plantest.Snapshot) bool {
-				isDeleted := slices.ContainsFunc(at.List("Pod"), func(pod plan.Object) bool { return pod.GetDeletionTimestamp() != nil })
+				isDeleted := slices.ContainsFunc(at.List("Pod"), func(pod plan.Object) bool {
+					return pod.GetDeletionTimestamp() != nil
+				})
 				return isDeleted && at.Workload.(*appsv1.Deployment).Status.UpdatedReplicas == 1 &&
 					plannertest.ReadyPods(at, "web:2") == 1 && plannertest.ReadyPods(at, "web:1") == 0
 			},
@@ -186,7 +190,9 @@ var drained = plantest.Scope{
 	Policy:  rollout.Policy{SurgeOnDrain: true},
 	Budget:  plantest.Budget{Edits: 1},
 	Sometimes: map[string]func(plantest.Snapshot) bool{
-		"the replacement is ready before the pod leaves": func(at plantest.Snapshot) bool { return plannertest.ReadyPods(at, "web:1") == 2 },
+		"the replacement is ready before the pod leaves": func(at plantest.Snapshot) bool {
+			return plannertest.ReadyPods(at, "web:1") == 2
+		},
 	},
 }
 

@@ -65,19 +65,81 @@ func TestNumbers(t *testing.T) {
 		want    appsv1.DeploymentStatus // without the conditions
 		failure string
 	}{
-		{name: "the sums of all ReplicaSets", d: web(4), sets: sets(set("v1 3/2/1"), set("v2 2/2/1", terminating(1))),
-			want: appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 5, UpdatedReplicas: 2, ReadyReplicas: 4, AvailableReplicas: 2, UnavailableReplicas: 3, TerminatingReplicas: &one}},
-		{name: "unavailableReplicas is never negative", d: web(1), sets: sets(set("v2 1/3/3")),
-			want: appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1, UpdatedReplicas: 1, ReadyReplicas: 3, AvailableReplicas: 3, TerminatingReplicas: &none}},
-		{name: "terminatingReplicas is unknown if a ReplicaSet does not report it", d: web(1), sets: sets(set("v1 0/0/0", silent), set("v2 1/1/1")),
-			want: appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1, UpdatedReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1}},
-		{name: "a ReplicaSet without a status does not count", d: web(1), sets: sets(set("v1 0/0/0", silent, func(rs *appsv1.ReplicaSet) { rs.Status.ObservedGeneration = 0 }), set("v2 1/1/1")),
-			want: appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1, UpdatedReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1, TerminatingReplicas: &none}},
-		{name: "the failure of the new ReplicaSet matters most", d: web(1), sets: sets(set("v1 0/0/0", failing), set("v2 1/1/1", failing)),
-			want:    appsv1.DeploymentStatus{ObservedGeneration: 1, Replicas: 1, UpdatedReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1, TerminatingReplicas: &none},
-			failure: `True FailedCreate "quota of web-v2" 0s 0s`},
-		{name: "the status waits for the new ReplicaSet", d: web(3, func(d *appsv1.Deployment) { d.Status.Replicas = 3 }), sets: sets(set("v1 3/1/1")),
-			want: appsv1.DeploymentStatus{Replicas: 3}},
+		{
+			name: "the sums of all ReplicaSets",
+			d:    web(4),
+			sets: sets(set("v1 3/2/1"), set("v2 2/2/1", terminating(1))),
+			want: appsv1.DeploymentStatus{
+				ObservedGeneration:  1,
+				Replicas:            5,
+				UpdatedReplicas:     2,
+				ReadyReplicas:       4,
+				AvailableReplicas:   2,
+				UnavailableReplicas: 3,
+				TerminatingReplicas: &one,
+			},
+		},
+		{
+			name: "unavailableReplicas is never negative",
+			d:    web(1),
+			sets: sets(set("v2 1/3/3")),
+			want: appsv1.DeploymentStatus{
+				ObservedGeneration:  1,
+				Replicas:            1,
+				UpdatedReplicas:     1,
+				ReadyReplicas:       3,
+				AvailableReplicas:   3,
+				TerminatingReplicas: &none,
+			},
+		},
+		{
+			name: "terminatingReplicas is unknown if a ReplicaSet does not report it",
+			d:    web(1),
+			sets: sets(set("v1 0/0/0", silent), set("v2 1/1/1")),
+			want: appsv1.DeploymentStatus{
+				ObservedGeneration: 1,
+				Replicas:           1,
+				UpdatedReplicas:    1,
+				ReadyReplicas:      1,
+				AvailableReplicas:  1,
+			},
+		},
+		{
+			name: "a ReplicaSet without a status does not count",
+			d:    web(1),
+			sets: sets(
+				set("v1 0/0/0", silent, func(rs *appsv1.ReplicaSet) { rs.Status.ObservedGeneration = 0 }),
+				set("v2 1/1/1"),
+			),
+			want: appsv1.DeploymentStatus{
+				ObservedGeneration:  1,
+				Replicas:            1,
+				UpdatedReplicas:     1,
+				ReadyReplicas:       1,
+				AvailableReplicas:   1,
+				TerminatingReplicas: &none,
+			},
+		},
+		{
+			name: "the failure of the new ReplicaSet matters most",
+			d:    web(1),
+			sets: sets(set("v1 0/0/0", failing), set("v2 1/1/1", failing)),
+			want: appsv1.DeploymentStatus{
+				ObservedGeneration:  1,
+				Replicas:            1,
+				UpdatedReplicas:     1,
+				ReadyReplicas:       1,
+				AvailableReplicas:   1,
+				TerminatingReplicas: &none,
+			},
+			failure: `True FailedCreate "quota of web-v2" 0s 0s`,
+		},
+		{
+			name: "the status waits for the new ReplicaSet",
+			d:    web(3, func(d *appsv1.Deployment) { d.Status.Replicas = 3 }),
+			sets: sets(set("v1 3/1/1")),
+			want: appsv1.DeploymentStatus{Replicas: 3},
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			got := mustPlan(t, test.d, rollout.Observed{ReplicaSets: test.sets}).Status
@@ -107,21 +169,99 @@ func TestProgressing(t *testing.T) {
 		want string
 		wake time.Duration // from now, 0 if nothing is due
 	}{
-		{"complete", web(3, progressing("ReplicaSetUpdated", minute)), complete, `True NewReplicaSetAvailable "ReplicaSet \"web-v2\" has successfully progressed." 0s 1m0s`, 0},
-		{"once complete, pods that fail do not start the deadline", web(3, progressing("NewReplicaSetAvailable", time.Hour)), sets(set("v2 3/1/1")), `True NewReplicaSetAvailable "" 1h0m0s 1h0m0s`, 0},
-		{"more new pods", web(3, progressing("ReplicaSetUpdated", minute)), halfway, `True ReplicaSetUpdated "ReplicaSet \"web-v2\" is progressing." 0s 1m0s`, 10 * minute},
-		{"no progress", web(3, reported, progressing("ReplicaSetUpdated", minute)), halfway, `True ReplicaSetUpdated "" 1m0s 1m0s`, 9 * minute},
-		{"no progress until the deadline", web(3, reported, progressing("ReplicaSetUpdated", 10*minute)), halfway, `False ProgressDeadlineExceeded "ReplicaSet \"web-v2\" has timed out progressing." 0s 0s`, 0},
-		{"another deadline", web(3, reported, withDeadline(30), progressing("ReplicaSetUpdated", minute)), halfway, `False ProgressDeadlineExceeded "ReplicaSet \"web-v2\" has timed out progressing." 0s 0s`, 0},
-		{"no deadline", web(3, withDeadline(2147483647), progressing("ReplicaSetUpdated", minute)), halfway, "", 0},
-		{"paused", web(3, paused, progressing("ReplicaSetUpdated", minute)), halfway, `Unknown DeploymentPaused "Deployment is paused" 0s 0s`, 0},
-		{"still paused", web(3, paused, progressing("DeploymentPaused", minute)), halfway, `Unknown DeploymentPaused "" 1m0s 1m0s`, 0},
-		{"a pause does not hide that the deadline was exceeded", web(3, paused, progressing("ProgressDeadlineExceeded", minute)), halfway, `False ProgressDeadlineExceeded "" 1m0s 1m0s`, 0},
-		{"a pause keeps the condition even without a deadline", web(3, paused, withDeadline(2147483647), progressing("ReplicaSetUpdated", minute)), halfway, `True ReplicaSetUpdated "" 1m0s 1m0s`, 0},
-		{"a change of spec.replicas is no reason to fail", web(3, reported, progressing("ReplicaSetUpdated", time.Hour)), sets(set("v1 3/3/3", scaledFor("2", "3")), set("v2 1/0/0")), `True ReplicaSetUpdated "" 1h0m0s 1h0m0s`, 0},
-		{"a new template without pods is complete at once", web(0, progressing("NewReplicaSetAvailable", minute), about("web-v1")), sets(set("v1 0/0/0"), set("v2 0/0/0", bornNow)), `True NewReplicaSetAvailable "ReplicaSet \"web-v2\" has successfully progressed." 0s 1m0s`, 0},
-		{"the time of a pause does not count", web(3, reported, progressing("DeploymentPaused", time.Hour)), halfway, `Unknown DeploymentResumed "Deployment is resumed" 0s 1h0m0s`, 10 * minute},
-		{"a Deployment that is being deleted has no deadline", web(3, beingDeleted, reported, progressing("ReplicaSetUpdated", time.Hour)), halfway, `True ReplicaSetUpdated "" 1h0m0s 1h0m0s`, 0},
+		{
+			name: "complete",
+			d:    web(3, progressing("ReplicaSetUpdated", minute)),
+			sets: complete,
+			want: `True NewReplicaSetAvailable "ReplicaSet \"web-v2\" has successfully progressed." 0s 1m0s`,
+		},
+		{
+			name: "once complete, pods that fail do not start the deadline",
+			d:    web(3, progressing("NewReplicaSetAvailable", time.Hour)),
+			sets: sets(set("v2 3/1/1")),
+			want: `True NewReplicaSetAvailable "" 1h0m0s 1h0m0s`,
+		},
+		{
+			name: "more new pods",
+			d:    web(3, progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: `True ReplicaSetUpdated "ReplicaSet \"web-v2\" is progressing." 0s 1m0s`,
+			wake: 10 * minute,
+		},
+		{
+			name: "no progress",
+			d:    web(3, reported, progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: `True ReplicaSetUpdated "" 1m0s 1m0s`,
+			wake: 9 * minute,
+		},
+		{
+			name: "no progress until the deadline",
+			d:    web(3, reported, progressing("ReplicaSetUpdated", 10*minute)),
+			sets: halfway,
+			want: `False ProgressDeadlineExceeded "ReplicaSet \"web-v2\" has timed out progressing." 0s 0s`,
+		},
+		{
+			name: "another deadline",
+			d:    web(3, reported, withDeadline(30), progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: `False ProgressDeadlineExceeded "ReplicaSet \"web-v2\" has timed out progressing." 0s 0s`,
+		},
+		{
+			name: "no deadline",
+			d:    web(3, withDeadline(2147483647), progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: "",
+		},
+		{
+			name: "paused",
+			d:    web(3, paused, progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: `Unknown DeploymentPaused "Deployment is paused" 0s 0s`,
+		},
+		{
+			name: "still paused",
+			d:    web(3, paused, progressing("DeploymentPaused", minute)),
+			sets: halfway,
+			want: `Unknown DeploymentPaused "" 1m0s 1m0s`,
+		},
+		{
+			name: "a pause does not hide that the deadline was exceeded",
+			d:    web(3, paused, progressing("ProgressDeadlineExceeded", minute)),
+			sets: halfway,
+			want: `False ProgressDeadlineExceeded "" 1m0s 1m0s`,
+		},
+		{
+			name: "a pause keeps the condition even without a deadline",
+			d:    web(3, paused, withDeadline(2147483647), progressing("ReplicaSetUpdated", minute)),
+			sets: halfway,
+			want: `True ReplicaSetUpdated "" 1m0s 1m0s`,
+		},
+		{
+			name: "a change of spec.replicas is no reason to fail",
+			d:    web(3, reported, progressing("ReplicaSetUpdated", time.Hour)),
+			sets: sets(set("v1 3/3/3", scaledFor("2", "3")), set("v2 1/0/0")),
+			want: `True ReplicaSetUpdated "" 1h0m0s 1h0m0s`,
+		},
+		{
+			name: "a new template without pods is complete at once",
+			d:    web(0, progressing("NewReplicaSetAvailable", minute), about("web-v1")),
+			sets: sets(set("v1 0/0/0"), set("v2 0/0/0", bornNow)),
+			want: `True NewReplicaSetAvailable "ReplicaSet \"web-v2\" has successfully progressed." 0s 1m0s`,
+		},
+		{
+			name: "the time of a pause does not count",
+			d:    web(3, reported, progressing("DeploymentPaused", time.Hour)),
+			sets: halfway,
+			want: `Unknown DeploymentResumed "Deployment is resumed" 0s 1h0m0s`,
+			wake: 10 * minute,
+		},
+		{
+			name: "a Deployment that is being deleted has no deadline",
+			d:    web(3, beingDeleted, reported, progressing("ReplicaSetUpdated", time.Hour)),
+			sets: halfway,
+			want: `True ReplicaSetUpdated "" 1h0m0s 1h0m0s`,
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			result := mustPlan(t, test.d, rollout.Observed{ReplicaSets: test.sets})
@@ -141,9 +281,21 @@ func TestAvailable(t *testing.T) {
 		sets []*appsv1.ReplicaSet
 		want string
 	}{
-		{web(3), sets(set("v2 3/2/2")), `True MinimumReplicasAvailable "Deployment has minimum availability." 0s 0s`},
-		{web(3), sets(set("v2 3/3/1")), `False MinimumReplicasUnavailable "Deployment does not have minimum availability." 0s 0s`},
-		{web(3, recreate), sets(set("v2 3/2/2")), `False MinimumReplicasUnavailable "Deployment does not have minimum availability." 0s 0s`},
+		{
+			d:    web(3),
+			sets: sets(set("v2 3/2/2")),
+			want: `True MinimumReplicasAvailable "Deployment has minimum availability." 0s 0s`,
+		},
+		{
+			d:    web(3),
+			sets: sets(set("v2 3/3/1")),
+			want: `False MinimumReplicasUnavailable "Deployment does not have minimum availability." 0s 0s`,
+		},
+		{
+			d:    web(3, recreate),
+			sets: sets(set("v2 3/2/2")),
+			want: `False MinimumReplicasUnavailable "Deployment does not have minimum availability." 0s 0s`,
+		},
 	} {
 		if got := condition(mustPlan(t, test.d, rollout.Observed{ReplicaSets: test.sets}).Status, appsv1.DeploymentAvailable); got != test.want {
 			t.Errorf("got  %s\nwant %s", got, test.want)
@@ -154,7 +306,11 @@ func TestAvailable(t *testing.T) {
 // Only a rollout changes the condition ReplicaFailure.
 func TestReplicaFailureStays(t *testing.T) {
 	failed := func(d *appsv1.Deployment) {
-		d.Status.Conditions = append(d.Status.Conditions, appsv1.DeploymentCondition{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate"})
+		d.Status.Conditions = append(d.Status.Conditions, appsv1.DeploymentCondition{
+			Type:   appsv1.DeploymentReplicaFailure,
+			Status: corev1.ConditionTrue,
+			Reason: "FailedCreate",
+		})
 	}
 	for name, test := range map[string]struct {
 		d     *appsv1.Deployment
@@ -192,7 +348,9 @@ func TestNewReplicaSetIsReported(t *testing.T) {
 		{"created after somebody has deleted one of the same revision", web(3, progressing("NewReplicaSetAvailable", minute), about("web-v1")), time.Second, wasCreated},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			new := set("v2 1/0/0", withPods(0), func(rs *appsv1.ReplicaSet) { rs.CreationTimestamp = metav1.NewTime(now.Add(-test.age)) })
+			new := set("v2 1/0/0", withPods(0), func(rs *appsv1.ReplicaSet) {
+				rs.CreationTimestamp = metav1.NewTime(now.Add(-test.age))
+			})
 			result := mustPlan(t, test.d, rollout.Observed{ReplicaSets: sets(set("v1 1/0/0", withPods(0)), new)})
 			if got := condition(result.Status, appsv1.DeploymentProgressing); !strings.HasPrefix(got, "True "+test.want) {
 				t.Errorf("got %s, want True %s", got, test.want)
@@ -230,7 +388,9 @@ func TestRefusedCreation(t *testing.T) {
 		t.Errorf("the status is written again: %s, wake at %v", got, late.Wake)
 	}
 
-	ending := metav1.Status{Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: corev1.NamespaceTerminatingCause}}}}
+	ending := metav1.Status{
+		Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: corev1.NamespaceTerminatingCause}}},
+	}
 	result = mustPlan(t, web(3), refused(ending))
 	if wait := result.Actions[len(result.Actions)-1].(plan.Wait); wait.For != plan.WaitNamespace || summary(result.Actions) != "" {
 		t.Errorf("in a namespace that is being deleted: %v", result.Actions)

@@ -26,18 +26,38 @@ func TestWaits(t *testing.T) {
 		pods []*corev1.Pod
 		want string
 	}{
-		{web(3), sets(set("v2 3/3/3")), nil, ""},
-		{web(1), sets(new), nil, "wait: 0 of 1 new pods are available"},
-		{web(1), sets(new), pod, "wait: 0 of 1 new pods are available: pod web-v2-a cannot be scheduled: 0/3 nodes are available"},
-		{web(1), sets(failing), nil, "wait: 0 of 1 new pods are available: exceeded quota"},
-		{web(1), sets(set("v1 0/0/0", withPods(1)), set("v2 1/1/1")), nil, "wait: all new pods are available, but other pods still run"},
-		{web(1, paused), sets(set("v1 1/1/1")), nil, "blocked: the Deployment is paused: resume it to go on"},
-		{web(1, paused), sets(new), nil, "wait: 0 of 1 new pods are available"}, // it does not have to be resumed
-		{web(1, recreate), sets(set("v1 0/0/0", terminating(1))), nil, "wait: old pods still run: with the strategy Recreate, new pods start after they are gone"},
-		{web(1, beingDeleted), sets(set("v2 1/1/1")), nil, "wait: the Deployment is being deleted"},
-		{web(1), sets(set("v2 1/0/0", vanishing, heldBy(metav1.FinalizerDeleteDependents))), nil, "wait: ReplicaSet web-v2 is being deleted"},
-		{web(1), sets(set("v2 1/0/0", vanishing, heldBy(metav1.FinalizerDeleteDependents, "example.com/backup"))), nil,
-			"blocked: ReplicaSet web-v2 is being deleted, and the finalizer example.com/backup holds it"},
+		{d: web(3), sets: sets(set("v2 3/3/3")), want: ""},
+		{d: web(1), sets: sets(new), want: "wait: 0 of 1 new pods are available"},
+		{
+			d:    web(1),
+			sets: sets(new),
+			pods: pod,
+			want: "wait: 0 of 1 new pods are available: pod web-v2-a cannot be scheduled: 0/3 nodes are available",
+		},
+		{d: web(1), sets: sets(failing), want: "wait: 0 of 1 new pods are available: exceeded quota"},
+		{
+			d:    web(1),
+			sets: sets(set("v1 0/0/0", withPods(1)), set("v2 1/1/1")),
+			want: "wait: all new pods are available, but other pods still run",
+		},
+		{d: web(1, paused), sets: sets(set("v1 1/1/1")), want: "blocked: the Deployment is paused: resume it to go on"},
+		{d: web(1, paused), sets: sets(new), want: "wait: 0 of 1 new pods are available"}, // it does not have to be resumed
+		{
+			d:    web(1, recreate),
+			sets: sets(set("v1 0/0/0", terminating(1))),
+			want: "wait: old pods still run: with the strategy Recreate, new pods start after they are gone",
+		},
+		{d: web(1, beingDeleted), sets: sets(set("v2 1/1/1")), want: "wait: the Deployment is being deleted"},
+		{
+			d:    web(1),
+			sets: sets(set("v2 1/0/0", vanishing, heldBy(metav1.FinalizerDeleteDependents))),
+			want: "wait: ReplicaSet web-v2 is being deleted",
+		},
+		{
+			d:    web(1),
+			sets: sets(set("v2 1/0/0", vanishing, heldBy(metav1.FinalizerDeleteDependents, "example.com/backup"))),
+			want: "blocked: ReplicaSet web-v2 is being deleted, and the finalizer example.com/backup holds it",
+		},
 	} {
 		got := ""
 		for _, a := range mustPlan(t, test.d, rollout.Observed{ReplicaSets: test.sets, Pods: test.pods}).Actions {
