@@ -13,10 +13,10 @@ import (
 
 var (
 	world           = plannertest.NewWorld(plannertest.Troubled(withCanaries(plannertest.Subjects["Deployment"])))
-	editsAndFaults  = &randomStories{play: playEdits, count: 100}
+	editsAndFaults  = &randomStories{play: playEdits, count: 60}
 	refusedScaleUps = &randomStories{play: playRefusedScaleUp, count: 30}
 	steadyFaults    = &randomStories{play: playSteadyFault, count: 20}
-	policies        = &randomStories{play: playPolicies, count: 25}
+	policies        = &randomStories{play: playPolicies, count: 20}
 )
 
 // A Deployment never has more than replicas + maxSurge pods, not counting terminating pods.

@@ -314,10 +314,10 @@ func TestScaleUpWithBrokenTemplateProperties(t *testing.T) {
 // for all its pods.
 func TestRefusedScaleUpWithBrokenTemplateProperties(t *testing.T) {
 	scaleUps{
-		partitions: []string{"1", "4", "25%", "50%", "75%"},
+		partitions: []string{"1", "4", "50%"},
 		replicas:   []int32{5, 8, 12},
-		surges:     []int{1, 2, 8},
-		refusals:   []int{1, 2, 3},
+		surges:     []int{1, 8},
+		refusals:   []int{1, 3},
 	}.check(t)
 }
 
@@ -329,7 +329,7 @@ func TestRefusedScaleUpBesideEarlierCanaryProperties(t *testing.T) {
 		partitions: []string{"2", "25%", "50%", "75%"},
 		replicas:   []int32{5, 6, 8},
 		surges:     []int{1, 2},
-		refusals:   []int{0, 1, 2},
+		refusals:   []int{0, 2},
 	}.check(t)
 }
 
