@@ -123,6 +123,16 @@ func TestScale(t *testing.T) {
 			sets: sets(set("v1 4/4/4", scaledFor("4", "4")), set("v2 0/0/0", behind)),
 			want: "",
 		},
+		{
+			name: "if the new ReplicaSet has to keep its pods, a broken old one shrinks",
+			d:    web(6, paused),
+			sets: sets(
+				set("v2 3/3/3", scaledFor("6", "7")),
+				set("v3 2/2/2", scaledFor("6", "7")),
+				set("v4 3/0/0", scaledFor("6", "7")),
+			),
+			want: "annotate v2, v4 3->2",
+		},
 
 		{name: "paused: no new ReplicaSet", d: web(3, paused), sets: sets(set("v1 3/3/3")), want: ""},
 		{

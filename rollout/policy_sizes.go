@@ -114,12 +114,7 @@ func divideMaxPods(d deployment, sets replicaSets, goal target, order []*appsv1.
 		spare -= lostAvailable(rs, next[rs])
 		excess += next[rs]
 	}
-	for _, rs := range slices.Backward(sets.all()) {
-		if rs != goal.stable {
-			cut := max(0, min(excess, next[rs]-smallestSize(rs, 0)))
-			next[rs], excess = next[rs]-cut, excess-cut
-		}
-	}
+	cutUnavailable(sets, goal, next, excess)
 	return next
 }
 

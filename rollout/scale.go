@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"maps"
+	"slices"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -41,21 +42,31 @@ func scale(d deployment, sets replicaSets, goal target, undone []plan.Undone) pl
 	return plan.Result{Actions: updates}
 }
 
-// correctSizes changes the desired sizes so that D - U available pods stay. If an older ReplicaSet
-// has to keep more pods than desired, the newer ReplicaSets shrink further instead.
+// correctSizes changes the desired sizes so that D - U available pods stay. If one ReplicaSet has
+// to keep more pods than desired, the other ReplicaSets shrink further instead.
 //
 // For example, v1 has 6 available pods, v2 has 5 pods that are not ready, and 4 pods have to stay
 // available. Instead of 3 and 3 pods, the ReplicaSets keep 4 and 2.
 func correctSizes(sets replicaSets, goal target, desired sizes) {
 	spare, excess := spareAvailable(sets, goal), 0
 	for _, rs := range sets.all() {
-		size, listed := desired[rs]
-		if !listed || size > replicas(rs) {
-			continue
+		if size, listed := desired[rs]; listed && size <= replicas(rs) {
+			desired[rs] = max(size-excess, smallestSize(rs, spare))
+			spare -= lostAvailable(rs, desired[rs])
+			excess += desired[rs] - size
 		}
-		desired[rs] = max(size-excess, smallestSize(rs, spare))
-		spare -= lostAvailable(rs, desired[rs])
-		excess += desired[rs] - size
+	}
+	cutUnavailable(sets, goal, desired, excess)
+}
+
+// cutUnavailable lowers the sizes by up to excess pods that are not available. The newest
+// ReplicaSet goes first, and the stable one is spared.
+func cutUnavailable(sets replicaSets, goal target, desired sizes, excess int) {
+	for _, rs := range slices.Backward(sets.all()) {
+		if cut := min(excess, desired[rs]-smallestSize(rs, 0)); cut > 0 && rs != goal.stable {
+			desired[rs] -= cut
+			excess -= cut
+		}
 	}
 }
 
