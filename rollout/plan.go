@@ -57,8 +57,7 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 	sets := observe(d, observed)
 	goal := applyPolicy(d, sets, observed, policy)
 	refused := findRefusedCreation(observed.Undone)
-	replicasChanged := replicasHaveChanged(d, sets)
-	status := calculateStatus(d, sets, goal, refused, replicasChanged)
+	status := calculateStatus(d, sets, goal, refused)
 	event := goal.condition.report(d, sets, &status)
 
 	var next plan.Result
@@ -68,7 +67,7 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 		status = *d.Status.DeepCopy()
 	case goal.finished != nil:
 		next = removeRecord(goal.finished)
-	case sets.new != nil, d.Spec.Paused, replicasChanged, d.recreate && sets.oldPodsMayRun():
+	case sets.new != nil, d.Spec.Paused, replicasHaveChanged(d, sets), d.recreate && sets.oldPodsMayRun():
 		next = scale(d, sets, goal, observed.Undone)
 	case !plan.NamespaceTerminating(refused):
 		if refused.Refusal == nil { // the next plan reports the new ReplicaSet

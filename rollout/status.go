@@ -46,9 +46,7 @@ func findRefusedCreation(undone []plan.Undone) (last plan.Undone) {
 	return last
 }
 
-func calculateStatus(
-	d deployment, sets replicaSets, goal target, refused plan.Undone, replicasChanged bool,
-) appsv1.DeploymentStatus {
+func calculateStatus(d deployment, sets replicaSets, goal target, refused plan.Undone) appsv1.DeploymentStatus {
 	stored := d.Status.DeepCopy()
 	status := appsv1.DeploymentStatus{
 		ObservedGeneration:  d.Generation,
@@ -94,17 +92,14 @@ func calculateStatus(
 		setCondition(&status, appsv1.DeploymentReplicaFailure, failure.Status, failure.Reason, failure.Message, failure.LastTransitionTime.Time)
 	}
 	if d.DeletionTimestamp == nil {
-		reportProgress(&status, d, sets, goal, refused, replicasChanged)
+		reportProgress(&status, d, sets, goal, refused)
 	}
 	return status
 }
 
 // reportProgress updates the condition Progressing. Its lastUpdateTime is when the last progress
 // was made: the deadline counts from there.
-func reportProgress(
-	status *appsv1.DeploymentStatus, d deployment, sets replicaSets, goal target,
-	refused plan.Undone, replicasChanged bool,
-) {
+func reportProgress(status *appsv1.DeploymentStatus, d deployment, sets replicaSets, goal target, refused plan.Undone) {
 	current := findCondition(*status, appsv1.DeploymentProgressing)
 	deadline := deadlineAt(d, sets, *status)
 	subject := fmt.Sprintf("Deployment %q", d.Name)
@@ -136,7 +131,7 @@ func reportProgress(
 	case current.Reason == reasonAvailable && status.Replicas == status.UpdatedReplicas: // a complete rollout stays complete
 	case current.Reason == reasonPaused:
 		set(corev1.ConditionUnknown, reasonResumed, "Deployment is resumed")
-	case replicasChanged: // scaling does not count as progress, and this plan reports no timeout
+	case replicasHaveChanged(d, sets): // scaling does not count as progress, and this plan reports no timeout
 	case hasProgressed(d, *status):
 		set(corev1.ConditionTrue, reasonUpdated, subject+" is progressing.")
 	case !deadline.IsZero() && !d.now.Before(deadline):
