@@ -33,11 +33,10 @@ func distribute(d deployment, sets replicaSets, goal target) sizes {
 	if len(active) == 0 && len(all) > 0 {
 		active = all[len(all)-1:] // the newest
 	}
-	newHasAll := sets.new != nil && replicas(sets.new) == goal.pods && int(sets.new.Status.AvailableReplicas) == goal.pods &&
+	newHasAll := sets.new != nil && replicas(sets.new) == goal.pods &&
+		int(sets.new.Status.AvailableReplicas) == goal.pods &&
 		sets.new.Annotations[revisions.DesiredReplicasAnnotation] == strconv.Itoa(d.desired)
 	switch {
-	case len(active) == 0:
-		return nil
 	case len(active) == 1:
 		size := fullSize(d, sets, goal, active[0])
 		if active[0] != sets.new && size < goal.pods && slices.ContainsFunc(all, isBehind) {
@@ -46,7 +45,7 @@ func distribute(d deployment, sets replicaSets, goal target) sizes {
 		return sizes{active[0]: size}
 	case newHasAll:
 		return replaceAll(d, sets, goal)
-	case d.recreate:
+	case d.recreate, len(active) == 0:
 		return nil
 	}
 	return distributeInProportion(d, sets, active)

@@ -93,9 +93,9 @@ func whyNoRoom(pending *corev1.Pod, rs *appsv1.ReplicaSet, shrinking []*appsv1.R
 				if !acceptsPod(observed.Nodes[i], &pending.Spec) {
 					return fmt.Sprintf("node %s of pod %s does not accept it", pod.Spec.NodeName, pod.Name)
 				}
-				wanted.node = had.node
+				wanted.Node = had.Node
 			}
-			if !equality.Semantic.DeepEqual(wanted.node, had.node) || !equality.Semantic.DeepEqual(wanted.other, had.other) {
+			if !equality.Semantic.DeepEqual(wanted, had) {
 				return "it has other scheduling constraints, host ports or claims than the old pods"
 			}
 			if name := lackingResource(pending, pod, message); name != "" {
@@ -108,23 +108,23 @@ func whyNoRoom(pending *corev1.Pod, rs *appsv1.ReplicaSet, shrinking []*appsv1.R
 
 // podConstraints are the fields of a pod that restrict its node, apart from resources.
 type podConstraints struct {
-	node  corev1.PodSpec // the Node object shows whether a node meets these
-	other corev1.PodSpec
+	Node  corev1.PodSpec // the Node object shows whether a node meets these
+	Other corev1.PodSpec
 }
 
 func constraints(spec corev1.PodSpec) (c podConstraints) {
-	c.node = corev1.PodSpec{NodeSelector: spec.NodeSelector, Tolerations: spec.Tolerations}
-	c.other = corev1.PodSpec{
+	c.Node = corev1.PodSpec{NodeSelector: spec.NodeSelector, Tolerations: spec.Tolerations}
+	c.Other = corev1.PodSpec{
 		SchedulerName: spec.SchedulerName, RuntimeClassName: spec.RuntimeClassName, HostNetwork: spec.HostNetwork,
 		TopologySpreadConstraints: spec.TopologySpreadConstraints, ResourceClaims: spec.ResourceClaims, Affinity: &corev1.Affinity{},
 	}
 	if a := spec.Affinity; a != nil {
-		c.node.Affinity = &corev1.Affinity{NodeAffinity: a.NodeAffinity}
-		c.other.Affinity = &corev1.Affinity{PodAffinity: a.PodAffinity, PodAntiAffinity: a.PodAntiAffinity}
+		c.Node.Affinity = &corev1.Affinity{NodeAffinity: a.NodeAffinity}
+		c.Other.Affinity = &corev1.Affinity{PodAffinity: a.PodAffinity, PodAntiAffinity: a.PodAntiAffinity}
 	}
 	for _, volume := range spec.Volumes {
 		if volume.PersistentVolumeClaim != nil || volume.Ephemeral != nil {
-			c.other.Volumes = append(c.other.Volumes, corev1.Volume{VolumeSource: volume.VolumeSource})
+			c.Other.Volumes = append(c.Other.Volumes, corev1.Volume{VolumeSource: volume.VolumeSource})
 		}
 	}
 	var ports []corev1.ContainerPort
@@ -136,7 +136,7 @@ func constraints(spec corev1.PodSpec) (c podConstraints) {
 			}
 		}
 	}
-	c.other.Containers = []corev1.Container{{Ports: ports}}
+	c.Other.Containers = []corev1.Container{{Ports: ports}}
 	return c
 }
 

@@ -84,14 +84,15 @@ func findStable(d deployment, sets replicaSets, policy Policy) (record, *appsv1.
 	if policy.AbortOnDeadline && stored.Aborted {
 		abort = stored
 	}
-	previous := previousReplicaSet(sets)
+	previous := mostAvailable(sets.old)
 	if previous == nil && sets.new == nil {
 		// Record that this is the first revision. Otherwise, if its pods never become available, it
 		// would look like a revision that was rolled out and failed later. The next rollout would
 		// then use it as the stable revision.
 		return first, nil
 	}
-	if previous == nil {
+	// A policy that is added during a rollout must not bring back a revision that is already replaced.
+	if previous == nil || hasBegun(sets) && replicas(previous) == 0 {
 		return abort, nil
 	}
 	switch stable := stableOf(d, sets, previous, policy); {
@@ -119,17 +120,6 @@ func newRevision(sets replicaSets) int64 {
 // old revision, and an old record, until its first write.
 func hasBegun(sets replicaSets) bool {
 	return sets.new != nil && revisions.NumberOf(sets.new) == newRevision(sets)
-}
-
-// previousReplicaSet returns the old ReplicaSet that the rollout replaces, or nil. Once a rollout
-// has begun, an empty ReplicaSet does not count: a policy that is added later must not bring back a
-// revision that is already replaced.
-func previousReplicaSet(sets replicaSets) *appsv1.ReplicaSet {
-	previous := mostAvailable(sets.old)
-	if previous != nil && hasBegun(sets) && replicas(previous) == 0 {
-		return nil
-	}
-	return previous
 }
 
 // stableOf returns the stable ReplicaSet for a rollout that replaces the old ReplicaSet rs. That is

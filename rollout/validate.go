@@ -40,7 +40,8 @@ func validatePolicy(policy Policy, path *field.Path) field.ErrorList {
 	errs := slices.Concat(
 		speccheck.IntOrPercent(&policy.Partition, path.Child("partition")),
 		speccheck.NotMoreThan100Percent(&policy.Partition, path.Child("partition")),
-		speccheck.OneOf(path.Child("podReplacementPolicy"), policy.PodReplacementPolicy, "", TerminationStarted, TerminationComplete),
+		speccheck.OneOf(path.Child("podReplacementPolicy"), policy.PodReplacementPolicy,
+			"", TerminationStarted, TerminationComplete),
 	)
 	if policy.MakeRoomAfter.Duration < 0 {
 		errs = append(errs, field.Invalid(path.Child("makeRoomAfter"), policy.MakeRoomAfter.Duration.String(), "must be greater than or equal to 0"))

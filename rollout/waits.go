@@ -45,10 +45,12 @@ func waits(
 	case sets.new != nil && isDeleted(sets.new):
 		result.Actions = append(result.Actions, waitUntilGone(sets.new))
 	case available < updated:
-		wait(plan.WaitPodReady, "%d of %d new pods are available%s", available, updated, whyNotAvailable(d, sets.new, status, sets.pods))
+		wait(plan.WaitPodReady, "%d of %d new pods are available%s",
+			available, updated, whyNotAvailable(d, sets.new, status, sets.pods))
 	case isCanaryTooLarge && int(goal.stable.Status.AvailableReplicas) < replicas(goal.stable):
 		wait(plan.WaitPodReady, "pods go back to the stable revision, and %d of its %d pods are available%s",
-			goal.stable.Status.AvailableReplicas, replicas(goal.stable), whyNotAvailable(d, goal.stable, status, sets.pods))
+			goal.stable.Status.AvailableReplicas, replicas(goal.stable),
+			whyNotAvailable(d, goal.stable, status, sets.pods))
 	default:
 		wait(plan.WaitPodGone, "all new pods are available, but other pods still run")
 	}
@@ -56,14 +58,15 @@ func waits(
 }
 
 // whyNotAvailable says why new pods are not available. The result is empty if the cause is unknown.
-func whyNotAvailable(d deployment, newReplicaSet *appsv1.ReplicaSet, status appsv1.DeploymentStatus, observed []*corev1.Pod) string {
+func whyNotAvailable(d deployment, rs *appsv1.ReplicaSet, status appsv1.DeploymentStatus, observed []*corev1.Pod) string {
 	if failure := findCondition(status, appsv1.DeploymentReplicaFailure); failure.Message != "" {
 		return ": " + failure.Message
 	}
-	if newReplicaSet == nil {
+	if rs == nil {
 		return ""
 	}
-	why, waiting := pods.WhyNotReady(newReplicaSet, observed), newReplicaSet.Status.ReadyReplicas-newReplicaSet.Status.AvailableReplicas
+	why := pods.WhyNotReady(rs, observed)
+	waiting := rs.Status.ReadyReplicas - rs.Status.AvailableReplicas
 	if why == "" && waiting > 0 {
 		return fmt.Sprintf(": %d are ready, but minReadySeconds (%d) has not passed", waiting, d.Spec.MinReadySeconds)
 	}

@@ -134,8 +134,8 @@ func deploymentTerminationComplete(s scalingStep) error {
 	return nil
 }
 
-// deploymentPartition: the stable ReplicaSet keeps the pods of the partition, and the new ReplicaSet
-// grows only into what is left. A replacement for a drain comes on top.
+// deploymentPartition: the stable ReplicaSet keeps the pods of the partition, and the new
+// ReplicaSet grows only into what is left. A replacement for a drain comes on top.
 func deploymentPartition(s scalingStep) error {
 	stable, kept := countPartition(s.at)
 	if kept == 0 {
@@ -192,8 +192,10 @@ func deploymentGoal(s Snapshot) error {
 		return errors.New("the status is out of date")
 	case d.Spec.Paused:
 		return nil
-	case int(status.Replicas) != desired || int(status.UpdatedReplicas) != updated || int(status.AvailableReplicas) != desired:
-		return fmt.Errorf("%d pods exist, %d updated, %d available, %d desired", status.Replicas, status.UpdatedReplicas, status.AvailableReplicas, desired)
+	case int(status.Replicas) != desired, int(status.UpdatedReplicas) != updated,
+		int(status.AvailableReplicas) != desired:
+		return fmt.Errorf("%d pods exist, %d updated, %d available, %d desired",
+			status.Replicas, status.UpdatedReplicas, status.AvailableReplicas, desired)
 	}
 	return nil
 }
