@@ -127,6 +127,7 @@ func (s *scenario) drawSteadyFault() (passMinute func()) {
 		"a missing image": {weight: 1, happen: func() { s.image("bad3", 0) }},
 		"a crash loop":    {weight: 3, happen: func() { s.image("crash", 0) }},
 		"a refused ReplicaSet": {weight: 1, happen: func() {
+			s.pause(false, minute) // a paused Deployment may have no ReplicaSet
 			rs := pick(s.chance, sim.List[*appsv1.ReplicaSet](s.Cluster, "default")...)
 			s.log = append(s.log, "all updates of "+imageOf(&rs.Spec.Template.Spec)+" are refused")
 			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: rs.Name, Answer: apiserver.OverQuota})
