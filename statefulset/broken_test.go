@@ -53,7 +53,8 @@ func TestReplaceBrokenPods(t *testing.T) {
 		"a new pod is between two crashes": {
 			updated(2).pod(0, old, notReadyFor(0)).pod(1, isNew, justRestarted), minute + 2*time.Second},
 		"it runs, and a new pod may need a quorum": {
-			updated(2).pod(0, old, unready, runningFor(time.Hour)).pod(1, isNew, young, unready, runningFor(minute)), 9 * minute},
+			updated(2).pod(0, old, unready, runningFor(time.Hour)).pod(1, isNew, young, unready, runningFor(minute)),
+			9 * minute},
 
 		"a short crash loop":       {besideBadPod(old, notReadyFor(0), crashing(5)), 10 * minute},
 		"a longer one":             {besideBadPod(old, notReadyFor(0), crashing(6)), 5 * minute},

@@ -108,8 +108,8 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 //
 // Exception: A pause, a hold and a veto have Waits of their own, and never expire.
 //
-// Exception: If Kubernetes does not create a pod or write the status, for example because of a
-// quota, the plan only waits for the controller. No object says how long that has lasted.
+// Exception: If Kubernetes does not write the status, the plan only waits for the controller. The
+// same holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields.
 //
 // Exception: While pods keep failing and recovering, a person is asked only about a new pod that has
 // been crashing or unable to start for brokenAfter, and not while that pod runs.
@@ -208,7 +208,8 @@ func TestGuaranteeSteerVeto(t *testing.T) {
 		name: "does not show the missing pods",
 		mistake: mutatingInput(func(app *statefulset.Application) {
 			app.Veto = func(pod *corev1.Pod, down []*corev1.Pod) string {
-				return modelVeto(pod, slices.DeleteFunc(slices.Clone(down), func(p *corev1.Pod) bool { return p.UID == "" }))
+				isPlaceholder := func(other *corev1.Pod) bool { return other.UID == "" }
+				return modelVeto(pod, slices.DeleteFunc(slices.Clone(down), isPlaceholder))
 			}
 		}),
 		scope: steeredScope{pods: "noo", hasShard: true, maxUnavailable: 2},

@@ -42,9 +42,7 @@ func (s steering) waitForPerson() plan.Result {
 	var down []member
 	for _, z := range s.zones {
 		if z.creatable() > 0 {
-			// Known limitation: no object says since when a pod has been missing. So a pod that
-			// Kubernetes cannot create looks like a pod that it is about to create.
-			return plan.Result{}
+			return s.askAboutMissingPod(z)
 		}
 		down = append(down, z.down()...)
 	}
@@ -59,6 +57,29 @@ func (s steering) waitForPerson() plan.Result {
 		return plan.Result{Wake: at}
 	}
 	return s.askAbout(cause)
+}
+
+// askAboutMissingPod asks for help if Kubernetes does not create a pod, for example because a webhook
+// refuses the new template. Only the last write of the status shows since when the pod is missing.
+func (s steering) askAboutMissingPod(z *zone) plan.Result {
+	since := lastWrite(z.set, "status")
+	if since.IsZero() || int(z.set.Status.Replicas) != len(z.found.replicas)+len(z.found.surplus) {
+		return plan.Result{}
+	}
+	for _, pod := range z.found.replicas { // OrderedReady may have waited for this pod until now
+		since = pods.Latest(since, pods.AvailableAt(pod.Pod, z.set.Spec.MinReadySeconds))
+	}
+	if at := since.Add(s.brokenAfter); at.After(s.now) {
+		return plan.Result{Wake: at}
+	}
+	next := s.firstOutdatedZone().outdated[0] // hosts rely on a WaitPerson to name a pod that exists
+	return plan.Result{Actions: []plan.Action{waitFor(plan.WaitPerson, next.Pod,
+		"the update has stalled: Kubernetes does not create a pod of StatefulSet %[1]s. "+
+			"Find the cause with: %[2]s describe statefulset %[1]s", z.set.Name, kubectlFor(z.set))}}
+}
+
+func (s steering) firstOutdatedZone() *zone {
+	return s.zones[slices.IndexFunc(s.zones, func(z *zone) bool { return len(z.outdated) > 0 })]
 }
 
 // firstFailure returns the first new pod that crashes or cannot start, and when it counts as broken.
@@ -105,19 +126,27 @@ func (s steering) lastStep() (last time.Time) {
 		for _, pod := range z.found.replicas {
 			last = pods.Latest(last, pod.CreationTimestamp.Time)
 		}
-		for _, edit := range z.set.ManagedFields {
-			if edit.Subresource != "status" && edit.Time != nil {
-				last = pods.Latest(last, edit.Time.Time)
-			}
+		last = pods.Latest(last, lastWrite(z.set, ""))
+	}
+	return last
+}
+
+// lastWrite returns when a subresource was last written. It is zero without metadata.managedFields.
+func lastWrite(set statefulSet, subresource string) (last time.Time) {
+	for _, entry := range set.ManagedFields {
+		if entry.Subresource == subresource && entry.Time != nil {
+			last = pods.Latest(last, entry.Time.Time)
 		}
 	}
 	return last
 }
 
+func kubectlFor(set statefulSet) string { return "kubectl -n " + cmp.Or(set.Namespace, "default") }
+
 // askAbout tells a person what to do about a pod that blocks the update.
 func (s steering) askAbout(pod member) plan.Result {
 	z := s.zoneOf[pod.Pod]
-	kubectl := "kubectl -n " + cmp.Or(pod.Namespace, "default")
+	kubectl := kubectlFor(z.set)
 	wait := s.waitForPod(z, pod)
 	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
 	switch {

@@ -14,6 +14,14 @@ import (
 func TestSteerExplainsItself(t *testing.T) {
 	type input = *statefulset.Application
 	anHourLater := func(app input) { app.Now = now.Add(time.Hour) }
+	countedAnHourAgo := func(replicas int32) func(input) {
+		return func(app input) {
+			anHourLater(app)
+			sts := app.StatefulSets[0]
+			sts.Status.Replicas = replicas
+			sts.ManagedFields = []metav1.ManagedFieldsEntry{{Subresource: "status", Time: &metav1.Time{Time: now}}}
+		}
+	}
 	for _, tt := range []struct {
 		name, pods string
 		edit       func(input)
@@ -44,6 +52,10 @@ func TestSteerExplainsItself(t *testing.T) {
 				app.StatefulSets[0].ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: app.Now}}}
 			},
 			want: "wait: pod a-1 is ready, but has not caught up yet (and 1 more)"},
+		{name: "a pod that is refused", pods: "oo-", edit: countedAnHourAgo(2),
+			want: "kubectl -n default describe statefulset a"},
+		{name: "a pod that has just terminated", pods: "oo-", edit: countedAnHourAgo(3),
+			want: "wait: StatefulSet a has only 2 of its 3 pods"},
 		{name: "a pod without an owner", pods: "oo",
 			edit: func(app input) { orphan(app.Pods[1]) },
 			want: "pod a-1 exists, but its metadata.ownerReferences or labels do not match the StatefulSet"},

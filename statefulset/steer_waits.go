@@ -75,8 +75,7 @@ func (s steering) waitForPod(z *zone, pod member) plan.Wait {
 
 // waitForResume names the first StatefulSet that has an outdated pod.
 func (s steering) waitForResume(pause string) plan.Result {
-	first := slices.IndexFunc(s.zones, func(z *zone) bool { return len(z.outdated) > 0 })
-	sts := s.zones[first].set.StatefulSet
+	sts := s.firstOutdatedZone().set.StatefulSet
 	return plan.Result{Actions: []plan.Action{waitFor(plan.WaitPaused, sts, "the update is paused: %s", pause)}}
 }
 
