@@ -119,7 +119,7 @@ func TestGuaranteeUpdateOrder(t *testing.T) {
 	})
 }
 
-// A finished pod is deleted, and a pod that fails again on the same node waits for a backoff.
+// A finished pod is deleted, but each further failed pod of the same node waits for a backoff.
 //
 // Exception: An edit of the DaemonSet ends the backoff, and pods of an old revision need not wait.
 //

@@ -102,3 +102,16 @@ func TestBackoffWithSurge(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+// As in Kubernetes, the first failed pod of a node starts the backoff within the same plan.
+func TestTwoFailedPodsOnOneNode(t *testing.T) {
+	both := pods(pod("n1", failed, named("a")), pod("n1", failed, named("b")))
+	observed := daemonset.Observed{Now: now, Nodes: nodes("n1"), Pods: both, Revisions: history()}
+	want := []string{
+		"delete Pod default/a: it has failed",
+		"wait until 2026-01-02T03:04:06Z: pod b on node n1 has failed again, and is replaced after a delay",
+	}
+	if got := lines(mustPlan(t, agent(), observed, daemonset.Policy{}).Actions); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

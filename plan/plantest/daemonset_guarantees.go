@@ -194,12 +194,16 @@ func finishedDaemonPods(s Snapshot, result workloads.Result) error {
 	finished := 0
 	for _, name := range slices.Sorted(maps.Keys(p.byName)) {
 		n := p.byName[name]
+		startsBackoff := slices.ContainsFunc(n.own, func(pod *corev1.Pod) bool {
+			return pod.Status.Phase == corev1.PodFailed && p.deleted[pod.UID]
+		})
 		for _, pod := range n.own {
+			mayWait := s.Now.Before(memory.Failures[name].Retry) || startsBackoff && !p.deleted[pod.UID]
 			mustGo := !n.exists && pod.Spec.NodeName == ""
 			switch {
 			case pod.DeletionTimestamp != nil, name == "":
 				continue
-			case n.shouldContinue && pod.Status.Phase == corev1.PodFailed && s.Now.Before(memory.Failures[name].Retry):
+			case n.shouldContinue && pod.Status.Phase == corev1.PodFailed && mayWait:
 				continue // see checkBackoff
 			case n.shouldContinue && isFinished(pod):
 				mustGo = true
