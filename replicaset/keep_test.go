@@ -156,25 +156,29 @@ func troubledPool() plantest.Scope {
 
 var keepScopes = []plannertest.Search{
 	{Name: "a pod gets work while the cache lags", Scope: plantest.Scope{
-		Subject:   pool(),
-		Policy:    keepBusy,
-		Lagging:   []string{"Pod"},
-		Budget:    plantest.Budget{Edits: 4, Lags: 1},
-		Always:    neverReportsFailure,
-		Sometimes: heldScaleDown,
+		Subject: pool(),
+		Policy:  keepBusy,
+		Lagging: []string{"Pod"},
+		Budget:  plantest.Budget{Edits: 4, Lags: 1},
+		Always:  neverReportsFailure,
+		Sometimes: map[string]func(plantest.Snapshot) bool{
+			"the scale-down is held": func(at plantest.Snapshot) bool { return hasCondition(at, "RolloutHeld") },
+		},
 	}},
 	{Name: "a pod gets work while the host fails", Scope: plantest.Scope{
-		Subject:   pool(),
-		Policy:    keepBusy,
-		Lagging:   []string{"Pod"},
-		Faults:    []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodUnready},
-		Budget:    plantest.Budget{Edits: 2, Lags: 1, Faults: 1},
-		Sometimes: heldScaleDown,
+		Subject: pool(),
+		Policy:  keepBusy,
+		Lagging: []string{"Pod"},
+		Faults:  []plantest.Fault{plantest.Crash, plantest.LoseAnswer, plantest.PodUnready},
+		Budget:  plantest.Budget{Edits: 2, Lags: 1, Faults: 1},
+		Sometimes: map[string]func(plantest.Snapshot) bool{
+			"only the busy pod is left": func(at plantest.Snapshot) bool {
+				left := plantest.All[*corev1.Pod](at)
+				isScaledDown := *at.Workload.(*appsv1.ReplicaSet).Spec.Replicas == 1
+				return isScaledDown && len(left) == 1 && left[0].Labels["state"] == "busy"
+			},
+		},
 	}},
-}
-
-var heldScaleDown = map[string]func(plantest.Snapshot) bool{
-	"the scale-down is held": func(at plantest.Snapshot) bool { return hasCondition(at, "RolloutHeld") },
 }
 
 func TestKeepStates(t *testing.T) { plannertest.CheckStates(t, keepScopes) }

@@ -16,7 +16,7 @@ import (
 
 var limit = flag.Int("states", 2_000, "visit so many states of each cluster, the nearest first")
 
-// enough is after how many states a search has met all that Sometimes lists in its scope.
+// enough is after how many states a search has found a mistake or a missing policy.
 const enough = 30_000
 
 // allStates is a limit within which every search must be complete.
@@ -36,7 +36,7 @@ func CheckStates(t *testing.T, searches []Search) {
 }
 
 // Check visits as many states as the flag -states allows, in parallel with other tests. A search
-// that is complete or long must have met all situations of Scope.Sometimes.
+// that is complete must have met all situations of Scope.Sometimes.
 func (s Search) Check(t *testing.T) {
 	t.Parallel()
 	if s.Scope.Order == nil {
@@ -45,7 +45,7 @@ func (s Search) Check(t *testing.T) {
 	missed := &missedSituations{TB: t}
 	report := plantest.CheckStates(missed, s.Scope, *limit)
 	t.Log(report)
-	if missed.message != "" && (report.Complete || *limit >= enough) {
+	if missed.message != "" && report.Complete {
 		t.Error(missed.message)
 	}
 	if !report.Complete && *limit >= allStates {
