@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -89,9 +90,8 @@ func createThenDelete(nodes []*daemonNode, maxSurge, unavailable int, undone []p
 		case old == nil:
 			// The node needs no update.
 		case updated != nil && (updated.available || !old.ready && old.fate == stays && updated.fate == stays):
-			isAvailableDuplicate := func(p daemonPod) bool { return p.fate == deleted && p.available }
-			if !updated.available && slices.ContainsFunc(n.pods, isAvailableDuplicate) {
-				maxSurge-- // if the deletion of the duplicate fails, the node still has two pods
+			if n.isSurging() {
+				maxSurge-- // if the deletion of a duplicate fails, the node still has two pods
 			}
 			changes.remove(old, fmt.Sprintf("pod %s replaces it", updated.Name))
 		case updated != nil:
@@ -132,6 +132,14 @@ func (n *daemonNode) oldAndUpdated() (old, updated *daemonPod, isClear bool) {
 		}
 	}
 	return old, updated, true
+}
+
+// isSurging reports whether the node has an available old pod beside an updated pod that is not
+// available yet. Pods that this plan deletes still count.
+func (n *daemonNode) isSurging() bool {
+	isOldAndAvailable := func(p daemonPod) bool { return pods.IsActive(p.Pod) && !p.updated && p.available }
+	isStarting := func(p daemonPod) bool { return pods.IsActive(p.Pod) && p.updated && !p.available }
+	return slices.ContainsFunc(n.pods, isOldAndAvailable) && slices.ContainsFunc(n.pods, isStarting)
 }
 
 // losesPod reports whether this plan deletes a pod of the node. If so, the update leaves the node

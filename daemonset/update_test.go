@@ -100,6 +100,13 @@ func TestUpdateWithSurge(t *testing.T) {
 		{name: "no more than one old and one updated pod", ds: surge, nodes: nodes("n1", "n2"),
 			pods: pods(pod("n1"), pod("n1", named("young"), createdAgo(time.Minute)), pod("n2", old), pod("n2", named("old"), old, createdAgo(time.Minute))),
 			want: []string{"delete Pod default/young: node n1 has more than one pod", "delete Pod default/old: node n2 has more than one pod"}},
+		{name: "an unready duplicate uses up the surge until it is gone", ds: surge, nodes: nodes("n1", "n2"),
+			pods: pods(pod("n1", old), pod("n1", named("new")),
+				pod("n1", named("young"), unready, createdAgo(time.Minute)), pod("n2", old)),
+			want: []string{
+				"delete Pod default/young: node n1 has more than one pod",
+				"delete Pod default/pod-n1: pod new replaces it",
+			}},
 		{name: "an available duplicate uses up the surge until it is gone", ds: surge, nodes: nodes("n1", "n2"),
 			pods: pods(pod("n1", old, unready), pod("n1", named("young"), old, createdAgo(time.Minute)),
 				pod("n1", named("new"), unready), pod("n2", old)),
