@@ -267,7 +267,7 @@ var (
 		"The object does not exist.",
 		"Correct the name or the namespace.")
 	Paused = define("Paused",
-		"The Deployment is paused.",
+		"The Deployment, or a steered update, is paused.",
 		"Resume the rollout.")
 	Suspended = define("Suspended",
 		"The Job or the CronJob is suspended, or waits in a queue.",

@@ -9,8 +9,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/kube/events"
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
@@ -42,7 +45,7 @@ func isInRange(sts *appsv1.StatefulSet, pod string) bool {
 // WhyNotSteered says that the annotation of a steered StatefulSet, or one of its group, is invalid.
 func WhyNotSteered(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
 	_, err := workloads.Steered(sts, objects.List[*appsv1.StatefulSet](cluster, sts.Namespace))
-	if err == nil {
+	if err == nil || whyMemberIsUnknown(cluster, sts) != nil {
 		return nil
 	}
 	return &finding.Finding{
@@ -50,6 +53,23 @@ func WhyNotSteered(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.F
 		Cause:  "steering replaces no pod: " + err.Error(),
 		Fixes:  fix.Edit(plan.RefTo(sts)).With("or edit the StatefulSet that the message names"),
 	}
+}
+
+// whyMemberIsUnknown answers if a saved cluster lacks a member that the real cluster may have.
+func whyMemberIsUnknown(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
+	isConfirmed := events.Last(cluster.Events(sts), cluster.Now().Add(-events.Recently), "InvalidSteering") != nil
+	if !subject.IsSteered(sts) || isConfirmed || cluster.HasAll("StatefulSet") {
+		return nil
+	}
+	var annotation struct{ Members []string }
+	_ = yaml.Unmarshal([]byte(sts.Annotations[workloads.SteerAnnotation]), &annotation) // WhyNotSteered has the error
+	for _, name := range annotation.Members {
+		if cluster.Get(kinds.Ref("StatefulSet", sts.Namespace, name)) == nil {
+			return finding.Unknown("the input lacks the member "+name+". If that StatefulSet does not exist, steering replaces no pod",
+				fix.Look(sts.Namespace, "get statefulset %s", name))
+		}
+	}
+	return nil
 }
 
 // ExplainSteering says what the update of a steered StatefulSet waits for.
@@ -67,7 +87,7 @@ func ExplainSteering(w Workload) *finding.Finding {
 	if len(outdated) == 0 {
 		return nil
 	}
-	found := cmp.Or(WhyNotSteered(w.Cluster, sts), steer(w.Cluster, sts))
+	found := cmp.Or(whyMemberIsUnknown(w.Cluster, sts), WhyNotSteered(w.Cluster, sts), steer(w.Cluster, sts))
 	if found != nil {
 		found.State = fmt.Sprintf("%d of %d pods are outdated", len(outdated), objects.Replicas(sts))
 	}
@@ -78,90 +98,178 @@ func isOutdated(pod *corev1.Pod, sts *appsv1.StatefulSet) bool {
 	return sts.Status.UpdateRevision != "" && pod.Labels[appsv1.StatefulSetRevisionLabel] != sts.Status.UpdateRevision
 }
 
+// steering is the plan of "kubeplan-controllers --steer" for a workload.
+type steering struct {
+	cluster    *subject.Cluster
+	workload   plan.Object
+	members    []plan.Object // the workloads that are steered together
+	planAt     func(now time.Time) plan.Result
+	evicts     bool
+	isOutdated func(*corev1.Pod) bool
+}
+
 // steer plans as the steering controller does, and explains that plan.
 func steer(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
+	s := steering{cluster: cluster, workload: sts, evicts: workloads.SteerOptionsOf(sts).Evict}
 	app, _ := workloads.Steered(sts, objects.List[*appsv1.StatefulSet](cluster, sts.Namespace))
-	app.Now = cluster.Now()
 	for _, member := range app.StatefulSets {
 		if subject.Missing(cluster, member) > 0 {
 			return finding.Unknown("the input lacks pods of StatefulSet " + member.Name + ", which is steered in the same group")
 		}
-		app.Pods = append(app.Pods, cluster.PodsOf(member)...)
+		app.Pods, s.members = append(app.Pods, cluster.PodsOf(member)...), append(s.members, member)
 	}
-	result, err := statefulset.Steer(app)
-	if err != nil || len(result.Actions) == 0 {
+	s.isOutdated = func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(app.StatefulSets, func(member *appsv1.StatefulSet) bool {
+			return objects.ControllerOf(pod) == member.UID && isOutdated(pod, member)
+		})
+	}
+	s.planAt = func(now time.Time) plan.Result {
+		app.Now = now
+		result, _ := statefulset.Steer(app) // WhyInvalid reports an error
+		return result
+	}
+	return s.explain()
+}
+
+// explain says what the plan does next, or what it waits for.
+func (s steering) explain() *finding.Finding {
+	result := s.planAt(s.cluster.Now())
+	if next := subject.NextStep(result.Actions); next != nil {
+		return s.whyNotDeletedYet(s.cluster.Get(next.Target()).(*corev1.Pod))
+	}
+	waits := obstacles(result)
+	if len(waits) == 0 {
 		return nil
 	}
-	// of names the StatefulSet of a pod, unless it is the one that the answer is about.
-	of := func(pod *corev1.Pod) string {
-		if owner := metav1.GetControllerOfNoCopy(pod); owner.UID != sts.UID {
-			return " of StatefulSet " + owner.Name + " in the same group"
-		}
-		return ""
+	needsPerson := func(wait plan.Wait) bool {
+		return wait.For == plan.WaitPaused || wait.For == plan.WaitPodHeld || wait.For == plan.WaitPerson
 	}
-	if next := subject.NextStep(result.Actions); next != nil {
-		pod := cluster.Get(next.Target()).(*corev1.Pod)
-		return whyNotDeletedYet(cluster, app, pod.Name+of(pod))
+	wait := waits[max(0, slices.IndexFunc(waits, needsPerson))]
+	found := s.whyPodBlocks(wait)
+	if found == nil {
+		return s.explainWait(wait)
 	}
-	for _, member := range app.StatefulSets {
-		for _, pod := range cluster.PodsOf(member) {
-			if found := whyPodBlocks(cluster.Examine(pod), member); found != nil {
-				if of(pod) != "" {
-					found.Lead("steering waits for pod %s%s", pod.Name, of(pod))
+	if wait.For == plan.WaitPaused || s.podWithTimer(wait) != nil {
+		found.Add("%s", s.explainWait(wait).Text())
+	}
+	if wait.For == plan.WaitPerson { // it has the command
+		found.AddStep(plan.RefTo(s.workload), wait.Reason)
+	}
+	return found
+}
+
+// of names the StatefulSet of a pod, unless it is the one that the answer is about.
+func (s steering) of(pod *corev1.Pod) string {
+	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil && owner.UID != s.workload.GetUID() {
+		return " of StatefulSet " + owner.Name + " in the same group"
+	}
+	return ""
+}
+
+// podWithTimer returns the broken pod that steering replaces at the end of a Wait, or nil.
+func (s steering) podWithTimer(wait plan.Wait) *corev1.Pod {
+	pod, isPod := s.cluster.Get(wait.Object).(*corev1.Pod)
+	if isPod && wait.Until.After(s.cluster.Now()) && s.isOutdated(pod) && pods.IsActive(pod) && !pods.IsReady(pod) {
+		return pod
+	}
+	return nil
+}
+
+// whyPodBlocks returns the cause of a pod that fails, unless steering will replace that pod.
+func (s steering) whyPodBlocks(wait plan.Wait) *finding.Finding {
+	next := s.podWithTimer(wait)
+	for _, member := range s.members {
+		for _, pod := range s.cluster.PodsOf(member) {
+			// In a rollback, an older pod may be down only because it needs the broken pods.
+			isSurvivor := next != nil && pod.CreationTimestamp.Before(&next.CreationTimestamp)
+			if pod.DeletionTimestamp == nil && (isSurvivor || s.isOutdated(pod)) {
+				continue
+			}
+			if found := s.cluster.Follow(pod); found != nil && !found.Transient {
+				if s.of(pod) != "" {
+					found.Lead("steering waits for pod %s%s", pod.Name, s.of(pod))
 				}
 				return found
 			}
 		}
 	}
-	waits := obstacles(result)
-	if at := slices.IndexFunc(waits, func(wait plan.Wait) bool { return wait.For == plan.WaitPodHeld }); at >= 0 {
-		return whyHeld(cluster.Get(waits[at].Object), waits[at].Reason)
+	return nil
+}
+
+// explainWait names the command or the timer that ends a Wait.
+func (s steering) explainWait(wait plan.Wait) *finding.Finding {
+	found := &finding.Finding{Cause: wait.Reason}
+	deletePod := fix.Change(wait.Object.Namespace, "delete pod %s", wait.Object.Name).
+		With("this replaces the pod now. Run it only if the application can spare the pod")
+	left := words.Duration(wait.Until.Sub(s.cluster.Now()))
+	switch {
+	case wait.For == plan.WaitPodHeld:
+		return whyHeld(s.cluster.Get(wait.Object), wait.Reason)
+	case wait.For == plan.WaitPaused:
+		found.Reason = reasons.Paused
+		found.Fixes = fix.Edit(plan.RefTo(s.workload)).
+			With("remove paused from the annotation %s, in the workload that the message names", workloads.SteerAnnotation)
+	case wait.For == plan.WaitPerson:
+		found.Reason, found.Culprit = reasons.ManualActionRequired, wait.Object
+		found.Fixes = fix.Look(wait.Object.Namespace, "describe %s", wait.Object)
+		if wait.Delete == wait.Object {
+			found.Fixes = found.Fixes.Then(deletePod)
+		}
+	case s.podWithTimer(wait) != nil:
+		found.Cause = fmt.Sprintf("steering replaces pod %s in %s, when it has been down for brokenAfter", wait.Object.Name, left)
+		found.Transient, found.Fixes = true, deletePod
+	default:
+		found.Cause, found.Transient = "steering waits, because "+wait.Reason, true
+		if wait.Until.After(s.cluster.Now()) {
+			found.Add("the wait ends in %s", left)
+		}
 	}
-	if at := slices.IndexFunc(waits, func(wait plan.Wait) bool { return wait.For == plan.WaitPerson }); at >= 0 {
-		return &finding.Finding{Reason: reasons.ManualActionRequired, Cause: waits[at].Reason, Culprit: waits[at].Object}
-	}
-	found := &finding.Finding{Cause: "steering waits, because " + waits[0].Reason, Transient: true}
-	if pod, isPod := cluster.Get(waits[0].Object).(*corev1.Pod); isPod && of(pod) != "" {
-		found.Add("that is a pod%s", of(pod))
+	if pod, isPod := s.cluster.Get(wait.Object).(*corev1.Pod); isPod && s.of(pod) != "" {
+		found.Add("that is a pod%s", s.of(pod))
 	}
 	return found
 }
 
-// whyPodBlocks returns the cause of a pod that fails, unless steering will replace it as broken.
-func whyPodBlocks(p subject.Pod, sts *appsv1.StatefulSet) *finding.Finding {
-	if isOutdated(p.Pod, sts) && p.DeletionTimestamp == nil {
-		return nil
-	}
-	if found := p.Cluster.Follow(p.Pod); found != nil && !found.Transient {
-		return found
-	}
-	return nil
-}
-
 // whyNotDeletedYet is for a pod whose turn has come. The controller acts within seconds, so it is
 // probably down if nothing has changed for minutes.
-func whyNotDeletedYet(cluster *subject.Cluster, app statefulset.Application, pod string) *finding.Finding {
-	var changed time.Time
-	for _, member := range app.StatefulSets {
-		last, _ := Workload{Object: member, Cluster: cluster}.lastStep()
+func (s steering) whyNotDeletedYet(pod *corev1.Pod) *finding.Finding {
+	idle := s.cluster.Since(s.lastChange())
+	// A timer may have expired just now, although nothing has changed for long.
+	wasDue := subject.NextStep(s.planAt(s.cluster.Now().Add(-subject.Late)).Actions) != nil
+	found := &finding.Finding{
+		Cause:     "kubeplan-controllers --steer should replace pod " + pod.Name + s.of(pod) + " next",
+		Transient: idle <= subject.Late || !wasDue,
+		Fixes: fix.Look("", "get pods -A -l app=kubeplan-steer").With("shows whether the steering controller runs").
+			Then(fix.Look("", "get leases -A --field-selector metadata.name=kubeplan-steer -o yaml").
+				With("renewTime shows when it was last alive")),
+	}
+	if s.evicts && pods.IsReady(pod) {
+		if _, refusal := s.cluster.Scheduling().MayEvict(pod); refusal != nil {
+			found.Reason, found.Culprit = reasons.Reason(refusal.Rule), plan.RefTo(refusal.Objects[0])
+			found.Cause = fmt.Sprintf("PodDisruptionBudget %s keeps steering from evicting pod %s%s", found.Culprit.Name, pod.Name, s.of(pod))
+			found.Detail, found.Fixes = refusal.Message, fix.Look(pod.Namespace, "describe %s", found.Culprit)
+			return found
+		}
+	}
+	if !found.Transient {
+		found.Reason = reasons.ControllerUnavailable
+		found.Add("nothing has changed for %s, so it may not be running, or its requests may be refused",
+			words.Duration(idle))
+	}
+	return found
+}
+
+// lastChange returns when something last happened that can make a pod due.
+func (s steering) lastChange() (changed time.Time) {
+	for _, member := range s.members {
+		last, _ := Workload{Object: member, Cluster: s.cluster}.lastStep()
 		changed = pods.Latest(changed, last.Add(objects.MinReady(member)))
 		// Only these entries show when an annotation or a label was changed.
-		for _, obj := range append(slices.Clip(cluster.Below(member)), member) {
+		for _, obj := range append(slices.Clip(s.cluster.Below(member)), member) {
 			for _, entry := range obj.GetManagedFields() {
 				changed = pods.Latest(changed, generic.Deref(entry.Time, metav1.Time{}).Time)
 			}
 		}
 	}
-	found := &finding.Finding{
-		Cause:     "kubeplan-controllers --steer should replace pod " + pod + " next",
-		Transient: true,
-		Fixes: fix.Look("", "get pods -A -l app=kubeplan-steer").With("shows whether the steering controller runs").
-			Then(fix.Look("", "get leases -A --field-selector metadata.name=kubeplan-steer -o yaml").
-				With("renewTime shows when it was last alive")),
-	}
-	if idle := cluster.Since(changed); idle > subject.Late {
-		found.Reason, found.Transient = reasons.ControllerUnavailable, false
-		found.Add("it may not be running, because nothing has changed for %s", words.Duration(idle))
-	}
-	return found
+	return changed
 }
