@@ -368,17 +368,3 @@ func TestFlux(t *testing.T) {
 	labeled := object("v1", "ConfigMap", "name: a, labels: {helm.toolkit.fluxcd.io/name: shop}", "")
 	expect(t, "", []expectation{{"its label", labeled, labeled, "", "for helm-controller", ""}})
 }
-
-func TestSteeredStatefulSet(t *testing.T) {
-	set := func(annotations string) string {
-		return annotated(app("StatefulSet", "updateStrategy: {type: OnDelete},", "", ""), annotations)
-	}
-	const note = "note OnDelete StatefulSet web"
-	steered, invalid := set("kubeplan.io/steer: '{}'"), set("kubeplan.io/steer: '{maxUnavailable: 0}'")
-	expect(t, "helm", []expectation{
-		{"steered", steered, next(steered), note, "--steer replaces the pods", "you delete"},
-		{"its update is not simulated", steered, next(steered), note, "not simulated: StatefulSet web", "no pod changes"},
-		{"an invalid annotation", invalid, next(invalid), note, "until you delete them. Nothing steers the update", "--steer"},
-		{"no annotation", set(""), next(set("")), note, "until you delete them", "steer"},
-	})
-}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
 )
 
@@ -22,8 +23,9 @@ func checkDowntime(m *apply.Rollout) (found finding.List) {
 	if !m.IsDone() || m.Outage == 0 {
 		return nil
 	}
-	wasDown := m.Write.WasHook() || stopsAllPods(m.Before(), m.Moments[0].Pods)
-	isDown := m.Write.IsRecreated || stopsAllPods(m.Desired, m.LastMoment().Pods)
+	before := play.SteeringOf(m.Before(), nil).AsRollingUpdate(m.Before())
+	wasDown := m.Write.WasHook() || stopsAllPods(before, m.Moments[0].Pods)
+	isDown := m.Write.IsRecreated || stopsAllPods(m.Steering.AsRollingUpdate(m.Desired), m.LastMoment().Pods)
 	severity := finding.Note
 	if isDown && !wasDown {
 		severity = finding.Warning

@@ -17,18 +17,14 @@ import (
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/learn"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // checkRollouts runs the checks of each workload, and adds what its simulation has assumed.
 func checkRollouts(p *change) (found finding.List) {
 	for _, step := range p.WorkloadSteps() {
 		if m := p.RolloutOf(step); m != nil {
-			notes, isSteered := p.noteOldPods(m)
-			found = append(found, slices.Concat(runAll(rolloutChecks, m), notes)...)
-			if !isSteered {
-				found.Checked(step.Ref)
-			}
+			found = append(found, runAll(rolloutChecks, m)...)
+			found.Checked(step.Ref)
 			for _, assumption := range m.Assumptions {
 				found.NotChecked("%s", assumption)
 			}
@@ -78,23 +74,21 @@ func checkTimeout(m *apply.Rollout) (found finding.List) {
 	return found
 }
 
-// noteOldPods says who replaces the pods that the update strategy OnDelete keeps. isSteered says
-// that a controller does, whose update is not simulated.
-func (p *change) noteOldPods(m *apply.Rollout) (found finding.List, isSteered bool) {
-	if !m.IsDone() || !m.WaitsForDeletion {
-		return nil, false
-	}
-	f := found.Add(finding.Note, reasons.OnDelete, m.Ref, "the update strategy is OnDelete, so the pods keep the old template until you delete them")
-	set, _ := m.Desired.(*appsv1.StatefulSet)
-	app, err := workloads.Steered(set, objects.List[*appsv1.StatefulSet](p.Current, m.Ref.Namespace))
+// noteOldPods says who replaces the pods that the update strategy OnDelete keeps.
+func noteOldPods(m *apply.Rollout) (found finding.List) {
 	switch {
-	case err != nil:
-		f.Message += ". Nothing steers the update: " + err.Error()
-	case app.StatefulSets != nil:
-		f.Message = "the update strategy is OnDelete, and kubeplan-controllers --steer replaces the pods"
+	case m.Steering != nil && m.Before() != nil && m.HasNewPods:
+		f := found.Add(finding.Note, reasons.OnDelete, m.Ref, "kubeplan-controllers --steer replaces the pods. "+
+			"The forecast shows a rolling update of this workload alone, so the real order and duration may differ")
 		f.Fix = "Check that kubeplan-controllers runs with --steer."
+		if m.Steering.Obstacle != "" {
+			f.Message += ". The update does not start while this holds: " + m.Steering.Obstacle
+		}
+	case m.IsDone() && m.WaitsForDeletion:
+		found.Add(finding.Note, reasons.OnDelete, m.Ref,
+			"the update strategy is OnDelete, so the pods keep the old template until you delete them")
 	}
-	return found, app.StatefulSets != nil
+	return found
 }
 
 func checkPreemption(m *apply.Rollout) (found finding.List) {

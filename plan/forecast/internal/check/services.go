@@ -253,6 +253,8 @@ func (c *serviceCheck) unknownAbout(t timeline.Traffic, behind []*play.Outcome) 
 		return ""
 	case slices.ContainsFunc(behind, func(m *play.Outcome) bool { return m.IsCutOff }):
 		return "The simulation ends early"
+	case len(generic.Filter(behind, takesTurns)) > 1:
+		return "Steering updates its StatefulSets one after the other, which the forecast does not simulate"
 	case c.DependsOnOthers(t.Route):
 		return "The endpoints depend on a label or a port that another controller adds to the pods"
 	}
@@ -307,6 +309,10 @@ func (c *serviceCheck) whyInterrupted(t timeline.Traffic) string {
 		}
 	}
 	return ""
+}
+
+func takesTurns(m *play.Outcome) bool {
+	return m.Steering != nil && m.Steering.HasPeers && m.HasNewPods
 }
 
 func isScaledToZero(m *play.Outcome) bool {

@@ -20,7 +20,8 @@ import (
 type Outcome struct {
 	world.Workload
 	timeline.Timeline
-	Write *Write // nil if the change does not write the workload
+	Write    *Write    // nil if the change does not write the workload
+	Steering *Steering // nil if the workload is not steered
 	// End says whether the workload is rolled out in the end, and why not.
 	End why.Answer
 	// Assumptions are what the simulation relies on and could not check.

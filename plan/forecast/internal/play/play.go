@@ -52,6 +52,7 @@ func (b *batch) Delete(workload plan.Object) {
 // workload that is written, and the writes of pods in the order of time.
 func (b *batch) Play() (outcomes []*Outcome, writes []timeline.PodWrite, err error) {
 	p, changes := b.player, map[plan.Ref]plan.Object{}
+	b.findSteering()
 	p.progress.begin(podsOf(b.members))
 	for _, group := range p.groups(b.members) {
 		p.progress.next(podsOf(group))

@@ -48,7 +48,7 @@ func (p *Player) shortcutFor(m *member) *shortcut {
 	if m.Desired == nil || p.isCustom(m.Ref.Kind) || m.Desired.GetAnnotations()[workloads.PolicyAnnotation] != "" {
 		return nil
 	}
-	switch workload := m.Desired.(type) {
+	switch workload := m.Steering.AsRollingUpdate(m.Desired).(type) {
 	case *appsv1.DaemonSet:
 		return allNodesAtOnce(workload, len(m.Pods()))
 	case *appsv1.StatefulSet:
@@ -136,7 +136,11 @@ func (m *member) exceedsDeadline() bool {
 
 // planned returns a workload as its planner sees it.
 func (s *scene) planned(workload plan.Object) plan.Object {
-	if m := s.byOwner[workload.GetUID()]; m != nil && m.shortcut != nil && objects.IsWorkload(workload) {
+	m := s.byOwner[workload.GetUID()]
+	if m == nil || !objects.IsWorkload(workload) {
+		return workload
+	}
+	if workload = m.Steering.AsRollingUpdate(workload); m.shortcut != nil {
 		workload = generic.DeepCopy(workload)
 		m.shortcut.edit(workload)
 	}
