@@ -143,6 +143,7 @@ func TestSettingsThatOnlyMove(t *testing.T) {
 
 func TestChangedSecrets(t *testing.T) {
 	mounts := app("StatefulSet", "", "volumes: [{name: a, secret: {secretName: db}}],", "")
+	second := strings.ReplaceAll(mounts, ": web", ": api")
 	reads, old := deployment("", password), secret("name: db", "password: sesame1, user: a")
 	hook := secret("name: db, "+preHook, "password: sesame1, user: a")
 	expect(t, "helm", []expectation{
@@ -155,7 +156,12 @@ func TestChangedSecrets(t *testing.T) {
 			findings: "warning PodsKeepOldConfig Deployment web", never: "not checked",
 		},
 		{name: "no pod reads it", base: old, change: secret("name: db", "password: b, user: a"), says: "(key password)"},
-		{name: "a mounted one is deleted", base: mounts + old, change: next(mounts), findings: "failure SecretNotFound StatefulSet web"},
+		{
+			name: "a mounted one is deleted", base: mounts + second + old, change: next(mounts + second),
+			findings: "failure SecretNotFound StatefulSet web, failure SecretNotFound StatefulSet api",
+			says: "default/web, api: the rollout does not end. Cause: ContainerCreating: Secret db does not exist. " +
+				`The kubelet reports: 'secret "db" not found'`,
+		},
 		{
 			name: "it becomes a hook", base: mounts + old, change: next(mounts) + hook,
 			findings: "failure SecretNotFound StatefulSet web", says: "has become a hook", never: "correct its name",

@@ -43,7 +43,9 @@ func whyStopped(p subject.Pod) *finding.Finding {
 	case crash != nil:
 		return WhyCrashing(p, crash, status.RestartCount).As(crashTerm(p, status, crash))
 	case waiting != nil && strings.HasPrefix(waiting.Message, "MountVolume."): // a simulated kubelet has no event
-		return subject.Recognize(Mounts, p, waiting.Message).As("FailedMount")
+		found := subject.Recognize(Mounts, p, waiting.Message)
+		found.Add("the kubelet reports%s", words.SayingBrief(waiting.Message)) // tests of operators look for these words
+		return found.As(waiting.Reason)
 	case pods.IsBackingOff(status):
 		return whyBackingOff(p)
 	case waiting != nil && waiting.Message != "":
