@@ -62,11 +62,6 @@ func Run(t *testing.T, check func(*testing.T, plantest.Subject), names ...string
 	}
 }
 
-// CheckHistories runs random histories with all faults.
-func CheckHistories(t *testing.T, subject plantest.Subject) {
-	plantest.CheckHistories(t, Troubled(subject))
-}
-
 // Troubled is a scope in which everything may go wrong, and often.
 func Troubled(subject plantest.Subject) plantest.Scope {
 	return plantest.Scope{
@@ -90,11 +85,6 @@ func CheckRulesWithinHistories(t *testing.T, subject plantest.Subject) {
 	rapid.Check(t, func(t *rapid.T) {
 		rapid.SampledFrom(plantest.Rules(subject)).Draw(t, "rule").Check(t)
 	})
-}
-
-// CheckManyPlans checks the order and the bounds of a Subject that is in no [World].
-func CheckManyPlans(t *testing.T, subject plantest.Subject) {
-	rapid.Check(withoutLog{t}, manyPlans(subject))
 }
 
 // CheckTerminatingNamespace checks that a planner stops creating once the API server has said that

@@ -137,10 +137,11 @@ func cronJobReports(s Snapshot, result workloads.Result) error {
 		if got != want {
 			return fmt.Errorf("the Job says that its run is at %s, not %s", got, want)
 		}
-		if c.Spec.Schedule != everyMinute || c.Status.LastScheduleTime == nil {
+		last := result.Status.(batchv1.CronJobStatus).LastScheduleTime // the stored status may lack the last run
+		if c.Spec.Schedule != everyMinute || last == nil {
 			continue
 		}
-		missed := int64(runOf(j).Sub(c.Status.LastScheduleTime.Truncate(time.Minute)) / time.Minute)
+		missed := int64(runOf(j).Sub(last.Truncate(time.Minute)) / time.Minute)
 		if deadline := c.Spec.StartingDeadlineSeconds; deadline != nil {
 			missed = min(missed, *deadline/60+1)
 		}

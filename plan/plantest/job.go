@@ -254,12 +254,17 @@ func podsAtIndexes(count jobPods) map[int]int {
 // removedFinalizers is how many pods lose the finalizer, apart from those that are released.
 func removedFinalizers(j *batchv1.Job, result workloads.Result) (count int) {
 	for _, a := range result.Actions {
-		update, isUpdate := a.(plan.Update)
-		if isUpdate && selects(j.Spec.Selector, update.After) && hasJobFinalizer(update.Before.(*corev1.Pod)) && !hasJobFinalizer(update.After.(*corev1.Pod)) {
+		if removesFinalizer(a) && selects(j.Spec.Selector, a.(plan.Update).After) {
 			count++
 		}
 	}
 	return count
+}
+
+func removesFinalizer(a plan.Action) bool {
+	update, _ := a.(plan.Update)
+	before, isPod := update.Before.(*corev1.Pod)
+	return isPod && hasJobFinalizer(before) && !hasJobFinalizer(update.After.(*corev1.Pod))
 }
 
 func isIndexed(j *batchv1.Job) bool {

@@ -283,7 +283,8 @@ func jobOrder(s Snapshot, result workloads.Result) error {
 // checkDeletedJob: a Job that is being deleted cannot count its active pods, and lets go of them.
 func (c *jobPods) checkDeletedJob(result workloads.Result) error {
 	fails := hasCondition(&batchv1.Job{Status: result.Status.(batchv1.JobStatus)}, batchv1.JobFailureTarget)
-	holdsPods := len(c.active) > c.unprotected && removedFinalizers(c.job, result) == 0
+	// Other pods may use up the burst, even those that the selector no longer matches.
+	holdsPods := len(c.active) > c.unprotected && !slices.ContainsFunc(result.Actions, removesFinalizer)
 	if c.job.DeletionTimestamp != nil && holdsPods && !fails { // a Job that fails lists its pods first
 		return errors.New("the Job is being deleted, and its active pods keep the finalizer")
 	}
