@@ -66,6 +66,6 @@ func ExampleStrict() {
 	report, found := plantest.Explore(scope, 10_000)
 	fmt.Println("its own order holds:", report.Complete && found == nil)
 	// Output:
-	// the documented order: web-0 is deleted before web-1
+	// the documented order: guarantee UpdateOrder: web-0 is deleted before web-1
 	// its own order holds: true
 }
