@@ -18,7 +18,7 @@ const (
 	etcdProbePeriod = 100 * time.Millisecond
 	etcdUnreadyTime = 3 * time.Second // of failed probes
 	etcdBackOff     = 2 * time.Second
-	etcdGracePeriod = 30 * time.Second
+	etcdGracePeriod = 10 * time.Second
 )
 
 // etcdKubelet runs the pods of one ordinal as processes. It starts, probes, restarts and stops them,
@@ -117,6 +117,7 @@ func (k *etcdKubelet) stop(signal syscall.Signal) {
 		return
 	}
 	k.db.setServing(k.member, false)
+	etcdClient.CloseIdleConnections()    // an open connection can delay the shutdown
 	_ = k.process.Process.Signal(signal) // it may have exited by itself
 	select {
 	case <-k.exited:
