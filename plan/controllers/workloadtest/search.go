@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"runtime/debug"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -125,7 +124,6 @@ const defaultBudget = 2 * time.Minute
 
 func findFaults(t *testing.T, setUp func(*Scenario)) outcome {
 	t.Helper()
-	defer debug.SetGCPercent(debug.SetGCPercent(400)) // saves a quarter of the time
 	began := time.Now()
 	s := &search{t: t, setUp: setUp, together: map[int]state.State{}}
 	references := s.playReferences()
