@@ -14,9 +14,11 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/script"
 )
 
-// The packages that import this one may have a flag -update of their own, which is registered after
-// this init. So -update is registered only when the flags are parsed, if it is still missing then.
-// An additional flag in front of the others gets the moment.
+// "go test -update" has to work whether or not the test package defines that flag. The test package
+// is initialized after this one, and a flag that is defined twice panics. Run is too late, because
+// an unknown flag has ended the program by then. The only moment in between is the parsing of the
+// flags. So this init puts a flag in front of the others, which defines -update if it is missing.
+// It leaves os.Args alone unless the command line has -update.
 func init() {
 	if !slices.ContainsFunc(os.Args[1:], regexp.MustCompile(`^--?update(=|$)`).MatchString) {
 		return
