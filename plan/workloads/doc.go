@@ -7,29 +7,20 @@
 //   - [Pods] returns the pods that a manifest creates.
 //   - [WithPolicies] and [PolicyAnnotation] give policies to kinds and to single workloads.
 //
-// # Instead of copying from Kubernetes
+// [Kind.Plan] is as pure as the planners, with one exception. For a CronJob that names a time zone,
+// it reads the time zone database with [time.LoadLocation]. If your image has no such database,
+// import time/tzdata. [cronjob.Plan] takes the zone as input, and reads nothing.
 //
-// The controllers of Kubernetes import hundreds of packages. So many projects copy the small
-// functions that they need, or run kubectl. You can import these functions from this module
-// instead. internal/conformance compares them with their originals in Kubernetes.
+// # Equivalents of functions in Kubernetes
 //
-//	project                        instead of copying                    import
-//	cluster-autoscaler             NodeShouldRunDaemonPod, NewPod        daemonset.ShouldRun, NewPod
-//	gardener                       NodeShouldRunDaemonPod                daemonset.ShouldRun
-//	perf-tests                     AddOrUpdateDaemonPodTolerations       daemonset.ShouldRun
-//	karpenter                      isDaemonPodCompatible                 daemonset.MayRun
-//	karpenter                      PodForDaemonSet                       daemonset.NewPod
-//	helm                           GetNewReplicaSet, MaxUnavailable      rollout.ReplicaSets, Limits
-//	kubeadmiral                    FindNewReplicaSet                     rollout.ReplicaSets
-//	kubedog                        GetAllReplicaSets                     rollout.ReplicaSets
-//	kubedog                        DeploymentRolloutStatus               workloads.Status
-//	terraform-provider-kubernetes  waitForDeploymentReplicasFunc         workloads.Status
-//	skaffold                       what "kubectl rollout status" prints  workloads.Status
-//	k9s                            RollbackerFor, ObjectRestarterFn      workloads.Undo, Restart
-//	karmada                        GetPodFromTemplate                    workloads.NewPod
-//	open-simulator                 MakeValidPodsByDeployment and others  workloads.Pods
-//	kube-scheduler-simulator       a controller manager that makes pods  workloads.Pods
-//	volcano                        mostRecentScheduleTime                cronjob.ParseSchedule
-//	k9s                            (it does not show the next run yet)   cronjob.Runs
-//	operators                      ComputeHash, NewControllerRevision    workloads.NewRevision
+// You can import these functions without importing k8s.io/kubernetes. Tests compare them with their
+// originals.
+//
+//	in Kubernetes or kubectl            here
+//	NodeShouldRunDaemonPod, NewPod      daemonset.ShouldRun, daemonset.NewPod
+//	FindNewReplicaSet, MaxUnavailable   rollout.ReplicaSets, rollout.Limits
+//	mostRecentScheduleTime              cronjob.ParseSchedule
+//	GetPodFromTemplate                  workloads.NewPod
+//	ComputeHash, NewControllerRevision  workloads.NewRevision
+//	RollbackerFor, ObjectRestarterFn    workloads.Undo, workloads.Restart
 package workloads
