@@ -1,0 +1,2 @@
+keep: state=busy
+growClaims: true
