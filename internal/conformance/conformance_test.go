@@ -6,20 +6,22 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-const defaultSnapshots = 300
+var show = flag.Int("show", 3, "how many different differences to show")
 
-var (
-	snapshots = flag.Int("snapshots", defaultSnapshots, "how many random snapshots of each kind to compare")
-	show      = flag.Int("show", 3, "how many different differences to show")
-)
+func TestMain(m *testing.M) {
+	if err := flag.Set("rapid.checks", "300"); err != nil {
+		panic(err)
+	}
+	plannertest.Main(m)
+}
 
 func TestReplicaSet(t *testing.T)          { conform(t, kinds[0]) }
 func TestDaemonSet(t *testing.T)           { conform(t, kinds[1]) }
@@ -49,15 +51,6 @@ func conform(t *testing.T, k kind) {
 	rows, err := readRows("deviations")
 	if err != nil {
 		t.Fatal(err)
-	}
-	settings := map[string]string{"rapid.checks": strconv.Itoa(*snapshots), "rapid.nofailfile": "true"}
-	if *snapshots == defaultSnapshots {
-		settings["rapid.seed"] = "1" // a longer run searches anew
-	}
-	for name, value := range settings {
-		if err := flag.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
 	}
 	type found struct {
 		count  int

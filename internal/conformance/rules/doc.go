@@ -3,5 +3,5 @@
 // internal/kube/apicheck, on random input. A difference is shrunk to a small counterexample. To
 // search further than CI does:
 //
-//	go test ./rules -cases 20000
+//	go test ./rules -rapid.checks 20000 -rapid.seed 7
 package rules

@@ -3,9 +3,7 @@ package rules
 import (
 	"encoding/json"
 	"flag"
-	"os"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -25,30 +23,19 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
-const defaultCases = 1000
-
-var (
-	cases = flag.Int("cases", defaultCases, "how many random cases each comparison runs")
-	now   = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
-)
+var now = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
 func TestMain(m *testing.M) {
-	flag.Parse()
 	klog.SetLogger(klog.Logger{}) // its zero value is silent
-	settings := map[string]string{"rapid.checks": strconv.Itoa(*cases), "rapid.nofailfile": "true"}
-	if *cases == defaultCases {
-		settings["rapid.seed"] = "1" // a longer run searches anew
+	if err := flag.Set("rapid.checks", "1000"); err != nil {
+		panic(err)
 	}
-	for name, value := range settings {
-		if err := flag.Set(name, value); err != nil {
-			panic(err)
-		}
-	}
-	os.Exit(m.Run())
+	plannertest.Main(m)
 }
 
 // world is a random case: the objects that both sides see.
