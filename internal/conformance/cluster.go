@@ -26,6 +26,9 @@ type cluster struct {
 	before  plantest.Snapshot // when the round began
 	inOrder bool              // a write may rely on earlier writes of the round, as in a sync of Kubernetes
 
+	passing  passingRefusal
+	runsPods bool // see podsFollow
+
 	beside bool // another controller works
 
 	mu        sync.Mutex      // Kubernetes sends requests at the same time
@@ -57,7 +60,7 @@ func (c *cluster) rest(round func() error) error {
 		if quiet++; version != c.Server.Version() || length != len(c.known) {
 			quiet = 0
 		}
-		if c.replicaSetsFollow(quiet > 0) {
+		if c.replicaSetsFollow(quiet > 0) || c.podsFollow(quiet > 0) {
 			quiet = 0
 		}
 		if quiet == 2 {
@@ -133,7 +136,7 @@ func (c *cluster) write(verb string, target plan.Ref, generateName string, send 
 	request := fmt.Sprintf("%s %s %s", verb, target.Kind, target.Name)
 	if c.refuses != "" && strings.HasPrefix(request+" ", c.refuses+" ") {
 		err = apiserver.OverQuota(target)
-	} else {
+	} else if err = c.passing.answer(target); err == nil {
 		current, _ := c.Server.Get(target)
 		if obj, err = send(&c.Server); verb == "delete" && current != nil && current.GetDeletionTimestamp() != nil {
 			request += " (again)"

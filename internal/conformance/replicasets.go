@@ -15,7 +15,8 @@ import (
 )
 
 // The ReplicaSets of a Deployment do at once what their specs say. Their pods are only the numbers
-// in their statuses. New pods become available once the Deployment does nothing else.
+// in their statuses. New pods become available once the Deployment does nothing else, unless
+// their template is broken.
 
 // replicaSetsFollow lets the ReplicaSets work after a round. Pods that existed at the beginning are
 // deleted, and with atRest also the ReplicaSets that are being deleted. It reports whether it has
@@ -51,7 +52,7 @@ func reportReplicaSets(server *apiserver.Server, allAvailable bool) {
 	for _, obj := range server.List("ReplicaSet", "") {
 		rs := obj.DeepCopyObject().(*appsv1.ReplicaSet)
 		size, status := *rs.Spec.Replicas, rs.Status
-		if allAvailable {
+		if allAvailable && !isBroken(rs.Spec.Template.Spec) {
 			status.ReadyReplicas, status.AvailableReplicas = size, size
 		}
 		rs.Status = appsv1.ReplicaSetStatus{

@@ -1,0 +1,41 @@
+package conformance
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan/plantest"
+)
+
+// brokenImage begins the names of the images whose pods never become ready.
+const brokenImage = "never-ready"
+
+func isBroken(pod corev1.PodSpec) bool {
+	return len(pod.Containers) > 0 && strings.HasPrefix(pod.Containers[0].Image, brokenImage)
+}
+
+// podsFollow stands for the kubelets, if the cluster runs pods. Once the controller is at rest,
+// terminating pods are removed and new pods start. It reports whether it has changed anything.
+func (c *cluster) podsFollow(atRest bool) bool {
+	if !c.runsPods || !atRest {
+		return false
+	}
+	version := c.Server.Version()
+	for _, pod := range plantest.All[*corev1.Pod](c.Snapshot) {
+		if pod.DeletionTimestamp != nil {
+			remove(&c.Server, c.Now, pod)
+		} else if pod.Status.Phase != corev1.PodRunning && !isBroken(pod.Spec) {
+			pod = generic.DeepCopy(pod)
+			pod.Status.Phase = corev1.PodRunning
+			pod.Status.Conditions = []corev1.PodCondition{
+				{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(c.Now)},
+			}
+			_, _ = c.Server.UpdateStatus(pod)
+		}
+	}
+	c.unseen = append(c.unseen, c.Server)
+	return version != c.Server.Version()
+}
