@@ -158,10 +158,10 @@ func TestArchives(t *testing.T) {
 	want := []Input{{Name: "x/d/a.json", Data: []byte("1"), Bundle: "x"}, {Name: "x/d/b.YAML.gz", Data: []byte("2"), Bundle: "x"}}
 	for format, data := range map[string][]byte{"tar": tarred.Bytes(), "tar.gz": compressed(tarred.Bytes()), "zip": zipped.Bytes()} {
 		if got, err := ReadFile("x", bytes.NewReader(data), nil); err != nil || !cmp.Equal(got, want) {
-			t.Errorf("%s: got %q, %v", format, got, err)
+			t.Errorf("%s: got %+v, %v", format, got, err)
 		}
 		if got, err := ReadFile("x", bytes.NewReader(data[:len(data)*2/5]), nil); err == nil {
-			t.Errorf("%s that was cut off: got %q", format, got)
+			t.Errorf("%s that was cut off: got %+v", format, got)
 		}
 	}
 }
