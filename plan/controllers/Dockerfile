@@ -1,5 +1,5 @@
 # Build it from the root of the repository:
-#   docker build -t kubeplan-controllers -f plan/controllers/Dockerfile .
+#   docker build -t kubeplan-controllers:dev -f plan/controllers/Dockerfile .
 FROM golang:1.26 AS build
 COPY . /src
 WORKDIR /src/plan/controllers

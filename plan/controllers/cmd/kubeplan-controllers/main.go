@@ -17,6 +17,7 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math"
@@ -34,6 +35,10 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan/controllers"
 )
+
+// version is set by the linker for the image of a release. The tag of this module is on another
+// commit, so Go cannot find it.
+var version string
 
 func main() {
 	if err := run(); err != nil {
@@ -66,7 +71,7 @@ func run() error {
 	flag.Parse()
 	if *isVersion {
 		info, _ := debug.ReadBuildInfo()
-		fmt.Println("kubeplan-controllers", info.Main.Version)
+		fmt.Println("kubeplan-controllers", cmp.Or(version, info.Main.Version))
 		return nil
 	}
 	if flag.NArg() > 0 {
