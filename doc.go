@@ -6,30 +6,38 @@
 //
 // A planner takes a workload and the objects that exist, and returns the actions to take:
 //
-//	replicaset, rollout (Deployments), daemonset, statefulset, job, cronjob
+//   - [github.com/kubeplan/kubeplan/replicaset] plans ReplicaSets.
+//   - [github.com/kubeplan/kubeplan/rollout] plans Deployments.
+//   - [github.com/kubeplan/kubeplan/daemonset] plans DaemonSets.
+//   - [github.com/kubeplan/kubeplan/statefulset] plans StatefulSets.
+//   - [github.com/kubeplan/kubeplan/job] plans Jobs.
+//   - [github.com/kubeplan/kubeplan/cronjob] plans CronJobs.
 //
-// These packages connect planners to programs:
+// A host is a program that carries out these actions. These packages connect planners to hosts:
 //
-//	plan                actions, results and events, and the contract between planners and hosts
-//	plan/workloads      all six planners behind one signature, and the verbs of kubectl
-//	plan/host           carries plans out against any store
-//	plan/host/local     a complete host with a store in memory
-//	plan/host/hosttest  tests the store of a host of your own
-//	plan/plantest       property tests and a model checker, also for a planner of your own
+//   - [github.com/kubeplan/kubeplan/plan] has the actions, and the contract between planners and
+//     hosts.
+//   - [github.com/kubeplan/kubeplan/plan/workloads] has all six planners behind one signature.
+//   - [github.com/kubeplan/kubeplan/plan/host] carries out plans against any store.
+//   - [github.com/kubeplan/kubeplan/plan/host/local] is a complete host with a store in memory.
+//   - [github.com/kubeplan/kubeplan/plan/host/hosttest] tests the store of your own host.
+//   - [github.com/kubeplan/kubeplan/plan/plantest] has the property tests and the model checker.
 //
 // These packages run the planners ahead of time:
 //
-//	plan/sim             a simulated cluster on virtual time
-//	plan/sim/apiserver   its API server, which is also the store of plan/host/local
-//	plan/sim/components  its scheduler, kubelets and garbage collector, as pure functions
-//	plan/snapshot        a cluster as it was at one moment
-//	plan/forecast        what a change or a drain will do
-//	plan/why             why a workload is stuck
+//   - [github.com/kubeplan/kubeplan/plan/sim] is a simulated cluster on virtual time.
+//   - [github.com/kubeplan/kubeplan/plan/sim/apiserver] is its API server.
+//   - [github.com/kubeplan/kubeplan/plan/sim/components] has its scheduler, kubelets and garbage
+//     collector.
+//   - [github.com/kubeplan/kubeplan/plan/snapshot] holds a cluster as it was at one moment.
+//   - [github.com/kubeplan/kubeplan/plan/forecast] says what a change or a drain will do.
+//   - [github.com/kubeplan/kubeplan/plan/why] says why a workload is stuck.
 //
-// The module plan/controllers depends on controller-runtime:
+// A second module depends on controller-runtime:
 //
-//	plan/controllers               the planners as controllers of a real cluster
-//	plan/controllers/workloadtest  running pods and injected faults for the tests of operators
+//   - [github.com/kubeplan/kubeplan/plan/controllers] runs the planners in a real cluster.
+//   - [github.com/kubeplan/kubeplan/plan/controllers/workloadtest] simulates pods and injects
+//     faults in the tests of operators.
 //
 // The programs are cmd/kubectl-kubeplan and plan/controllers/cmd/kubeplan-controllers.
 //
@@ -45,7 +53,8 @@
 //
 // # Where a change belongs
 //
-// Imports point up this list, and layers_test.go checks that:
+// These are the layers, the lowest first. No package imports a higher layer, and layers_test.go
+// checks that:
 //
 //	plan              the contract
 //	internal/planner  what planners share, such as owners, revisions and the validation of specs
