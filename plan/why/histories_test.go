@@ -19,7 +19,10 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-var histories = flag.Int("histories", 60, "play so many random histories of workloads")
+var (
+	histories = flag.Int("histories", 60, "play so many random histories of workloads")
+	seed      = flag.Uint64("seed", 0, "the seed of the random histories")
+)
 
 // TestKnownHistories plays the shortest histories that were once answered wrongly.
 func TestKnownHistories(t *testing.T) {
@@ -57,7 +60,7 @@ func TestKnownHistories(t *testing.T) {
 func TestHistories(t *testing.T) {
 	seen := map[string]bool{}
 	for number := range *histories {
-		steps := drawHistory(rand.New(rand.NewPCG(uint64(number), 0)))
+		steps := drawHistory(rand.New(rand.NewPCG(uint64(number), *seed)))
 		err := play(steps)
 		if err == nil {
 			continue
