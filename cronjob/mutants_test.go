@@ -87,7 +87,6 @@ func hasRunAsKubernetesEstimates(c *batchv1.CronJob, now time.Time) bool {
 }
 
 func TestStrictMutants(t *testing.T) {
-	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["CronJob"], []plannertest.Mutant{
 		{Name: "does not warn of missed runs", Rule: "formulas hold",
 			Mistake: plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) { r.Events = nil })},

@@ -110,7 +110,6 @@ func TestDaemonSetMutants(t *testing.T) {
 }
 
 func TestStrictMutants(t *testing.T) {
-	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["DaemonSet"], []plannertest.Mutant{
 		{Name: "leaves finished pods", Rule: "formulas hold",
 			Mistake: plannertest.Silently(func(a plan.Action) bool {

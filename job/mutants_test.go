@@ -114,8 +114,3 @@ func jobStatuses(change func(*batchv1.JobStatus)) plannertest.Mistake {
 		return a
 	})
 }
-
-func TestStrictMutants(t *testing.T) {
-	const order = "the order is kept"
-	plannertest.CheckMutants(t, plannertest.Subjects["Job"], []plannertest.Mutant{})
-}

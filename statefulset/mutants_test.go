@@ -116,7 +116,6 @@ func twoPlansInOne(healthy plannertest.Planner, w plan.Object, observed workload
 }
 
 func TestStrictMutants(t *testing.T) {
-	const order = "the order is kept"
 	plannertest.CheckMutants(t, plannertest.Subjects["StatefulSet in Parallel"], []plannertest.Mutant{
 		{Name: "takes an old orphan for an updated pod", Rule: "formulas hold",
 			Mistake: plannertest.Seeing(func(pod *corev1.Pod, w plan.Object) {
