@@ -157,7 +157,9 @@ func (c *cluster) write(verb string, target plan.Ref, generateName string, send 
 		err = c.subject.Step(previous, c.Snapshot)
 	}
 	if err != nil {
-		c.tell(breaksRule + err.Error())
+		for line := range strings.SplitSeq(err.Error(), "\n") { // one write can break several rules
+			c.tell(breaksRule + line)
+		}
 		if c.broken == nil {
 			c.broken = fmt.Errorf("after %q: %w", request, err)
 		}

@@ -8,7 +8,7 @@ explains:
 difference: |
   - Job train status.completedIndexes: 0
   - Job train status.succeeded: 1
-  - breaks a rule: 1 pods have succeeded, and were 0
+  - breaks a rule: guarantee CountsOnce: 1 pods have succeeded, and were 0
   + create Pod train-0-*
   - create Pod train-1-*
   + event Normal SuccessfulCreate: Created pod: train-0-*

@@ -12,7 +12,7 @@ difference: |
   - Job train status.conditions[Failed].reason: DeadlineExceeded
   - Job train status.conditions[Failed].status: True
   - Job train status.conditions[Failed].type: Failed
-  - breaks a rule: 0 pods have succeeded and 1 have failed, and were 0 and 0
+  - breaks a rule: guarantee CountsOnce: 0 pods have succeeded and 1 have failed, and were 0 and 0
   - delete Pod train-0
   - event Normal SuccessfulDelete: Deleted pod: train-0
   - event Warning DeadlineExceeded: Job was active longer than specified deadline

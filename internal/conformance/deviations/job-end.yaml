@@ -5,7 +5,7 @@ why: A crash must not change the result or the counters of a Job.
 explains:
   '- breaks a rule: .* have failed, .*': ['delete Pod \S+']
 difference: |
-  - breaks a rule: 0 pods have succeeded and 1 have failed, and were 0 and 0
+  - breaks a rule: guarantee CountsOnce: 0 pods have succeeded and 1 have failed, and were 0 and 0
 ---
 apiVersion: batch/v1
 kind: Job

@@ -9,7 +9,7 @@ explains:
   '. .*': ['breaks a rule: .* pods have succeeded.*', 'Pod \S+ has no controller']
 difference: |
   - Job train status.succeeded: 1
-  - breaks a rule: 1 pods have succeeded, and were 0
+  - breaks a rule: guarantee CountsOnce: 1 pods have succeeded, and were 0
 ---
 apiVersion: batch/v1
 kind: Job

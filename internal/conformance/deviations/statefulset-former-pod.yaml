@@ -4,13 +4,13 @@ kubernetes: Unless whenScaled is Delete, the controller creates the new pod. The
 ours: The planner creates the pod after the old claim is gone.
 why: Otherwise the data that the pod writes would be lost.
 explains:
-  '- (?:breaks a rule: pod|create Pod|event Normal SuccessfulCreate: Create Pod) (\S+)\b.*|. StatefulSet \S+ status.*': ['breaks a rule: pod \S*${1} .* belonged to a former pod']
+  '- (?:breaks a rule: guarantee ClaimsFirst: pod|create Pod|event Normal SuccessfulCreate: Create Pod) (\S+)\b.*|. StatefulSet \S+ status.*': ['breaks a rule: guarantee ClaimsFirst: pod \S*${1} .* belonged to a former pod']
   '(?:. event .* Pod|[+] create PersistentVolumeClaim \S+?|- PersistentVolumeClaim \S+?)[- ](web-\d+)\b.*': ['PersistentVolumeClaim \S+-${1} metadata.ownerReferences.* Pod']
 difference: |
   - StatefulSet web status.currentReplicas: 1
   - StatefulSet web status.replicas: 1
   - StatefulSet web status.updatedReplicas: 1
-  - breaks a rule: pod web-0 is created, and its claim data belonged to a former pod
+  - breaks a rule: guarantee ClaimsFirst: pod web-0 is created, and its claim data belonged to a former pod
   - create Pod web-0
   - event Normal SuccessfulCreate: Create Pod web-0 in StatefulSet web successful
 ---

@@ -4,8 +4,8 @@ kubernetes: The controller corrects this only when it reaches that pod. With Ord
 ours: The planner corrects this at once.
 why: Replacing a pod must not delete its data.
 explains:
-  '[+] (?:Pod \S+ metadata.labels|PersistentVolumeClaim \S+ metadata.ownerReferences|create PersistentVolumeClaim|event Normal Successful(?:Create: Create Claim|Update:)).*|- breaks a rule: pod \S+ is deleted, and takes .*': []
-  '. (?:StatefulSet \S+ status|create Pod|event .* Pod).*': ['breaks a rule: pod \S+ is deleted, and takes .*']
+  '[+] (?:Pod \S+ metadata.labels|PersistentVolumeClaim \S+ metadata.ownerReferences|create PersistentVolumeClaim|event Normal Successful(?:Create: Create Claim|Update:)).*|- breaks a rule: guarantee ClaimsStay: pod \S+ is deleted, and takes .*': []
+  '. (?:StatefulSet \S+ status|create Pod|event .* Pod).*': ['breaks a rule: guarantee ClaimsStay: pod \S+ is deleted, and takes .*']
 difference: |
   + PersistentVolumeClaim data-web-0 metadata.ownerReferences[web-0].apiVersion: none
   + PersistentVolumeClaim data-web-0 metadata.ownerReferences[web-0].controller: none
@@ -15,7 +15,7 @@ difference: |
   + StatefulSet web status.currentReplicas: 1
   + StatefulSet web status.replicas: 1
   + StatefulSet web status.updatedReplicas: 1
-  - breaks a rule: pod web-0 is deleted, and takes data-web-0 along
+  - breaks a rule: guarantee ClaimsStay: pod web-0 is deleted, and takes its claims along
   + create Pod web-0
   + event Normal SuccessfulCreate: Create Pod web-0 in StatefulSet web successful
 ---

@@ -5,7 +5,7 @@ why: No controller should adopt a terminating object.
 allKinds: true
 explains:
   '- (Pod|ControllerRevision|ReplicaSet) (\S+) metadata.ownerReferences.*': ['${1} ${2} metadata.deletionTimestamp: .*']
-  '- (?:delete ControllerRevision .*|breaks a rule: pod \S+ is deleted, and no update replaces it)|[+] create ControllerRevision .*|[-+] (?:ControllerRevision \S+ revision|Pod \S+ metadata.labels.controller-revision-hash|StatefulSet \S+ status.(?:current|update)d?(?:Revision|Replicas)): .*': ['ControllerRevision \S+ metadata.deletionTimestamp: .*']
+  '- (?:delete ControllerRevision .*|breaks a rule: guarantee Partition: pod \S+ is deleted, and no update replaces it)|[+] create ControllerRevision .*|[-+] (?:ControllerRevision \S+ revision|Pod \S+ metadata.labels.controller-revision-hash|StatefulSet \S+ status.(?:current|update)d?(?:Revision|Replicas)): .*': ['ControllerRevision \S+ metadata.deletionTimestamp: .*']
   '- delete (?:Job|ReplicaSet) .*|- event Normal SuccessfulDelete: Deleted job .*': ['(?:Job|ReplicaSet) \S+ metadata.deletionTimestamp: .*']
   '- (?:create ReplicaSet|event Warning ReplicaSetCreateError:) .*': ['ReplicaSet \S+ metadata.deletionTimestamp: .*', 'delete ReplicaSet .*']
   '. (?:create|delete) Pod \S+|. event Normal Successful(?:Create|Delete): (?:Create|Delete) Pod \S+ in StatefulSet .*': ['ControllerRevision \S+ metadata.deletionTimestamp: .*', 'update ControllerRevision .*']
