@@ -57,6 +57,9 @@ type Controller[T client.Object] struct {
 	//   - The API server finds a pod template or a claim template invalid, in a dry run.
 	//   - The pod template differs from call to call, and would start one rollout after another.
 	//     To notice a clock in the template, the controller starts a rollout only after a second.
+	//   - The pod template contains a pod count or a revision from the status. If the template depends
+	//     on the status at all, the controller tests this: it calls SetStatus with a copy of the
+	//     object and made-up values.
 	//   - A change would abandon running pods or their claims: that of the selector, the namespace,
 	//     the name of a StatefulSet, the name of a claim template, or the completionMode of a Job.
 	//   - The TTL of a Job would delete an object that also has another workload.
@@ -208,6 +211,11 @@ func (r *reconciler) start(mgr ctrl.Manager, clients kubernetes.Interface, worke
 	}
 	for _, c := range r.caches.all() {
 		if err := started.Watch(r.source(mgr.GetCache(), c)); err != nil {
+			return err
+		}
+	}
+	if r.isCustom() && !r.dryRun {
+		if err := mgr.Add(decodeCheck{setup{r, mgr, clients}}); err != nil {
 			return err
 		}
 	}

@@ -75,6 +75,7 @@ func (r *reconciler) guardPlan(ctx context.Context, state *state, obj, given pla
 			g.checkClaimNames,
 			g.checkCompletionMode,
 			g.checkTTL,
+			g.checkFeedback,
 			g.checkRepeatable,
 			func() error { return g.checkTemplates(ctx) },
 		)
@@ -131,7 +132,7 @@ func (g guard) checkOwnerReferences() error {
 		for _, ref := range create.Object.GetOwnerReferences() {
 			if ref.UID == g.resource.GetUID() && (ref.Name != g.resource.GetName() || ref.Kind != g.kind.Kind) {
 				return fmt.Errorf("the plan names the owner %s %s, which does not exist: "+
-					"let Planner.Plan keep the kind and the name of the workload, and set a name in Workload",
+					"put no owner reference into a template, and let Planner.Plan keep the workload's kind and name",
 					ref.Kind, ref.Name)
 			}
 		}

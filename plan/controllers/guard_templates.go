@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -23,8 +24,9 @@ import (
 )
 
 // checkTemplates lets the API server validate samples of the children, in a dry run. Otherwise an
-// update would delete a pod, and only then learn that its replacement is invalid. Any other refusal,
-// as by a quota or a webhook, would not stop a built-in workload either.
+// update would delete a pod, and only then learn that its replacement is invalid, or that the
+// controller may not create it. Any other refusal, as by a quota or a webhook, would not stop a
+// built-in workload either.
 func (g guard) checkTemplates(ctx context.Context) error {
 	if g.dryRun || g.planned == nil || wantsNoPods(g.planned) || (plan.Result{Actions: g.actions}).Empty() {
 		return nil
@@ -42,12 +44,22 @@ func (g guard) checkTemplates(ctx context.Context) error {
 			return fmt.Errorf("the API server would refuse each new %s: %s",
 				plan.KindOf(sample).Kind, strings.Join(fields, "; "))
 		}
+		if lacksPermission(err) && g.affectsRunningPods() {
+			return refusal{verb: "create", target: plan.RefTo(sample), err: err}
+		}
 		if err == nil || apierrors.IsAlreadyExists(err) {
 			validated = append(validated, sample)
 		}
 	}
 	g.validated = validated
 	return nil
+}
+
+// lacksPermission reports whether the controller's role forbids a creation. Only the message tells
+// that from a full quota, in which the deleted pod makes room.
+func lacksPermission(err error) bool {
+	return apierrors.IsForbidden(err) &&
+		(strings.Contains(err.Error(), "cannot create resource") || strings.Contains(err.Error(), "blockOwnerDeletion"))
 }
 
 // invalidFields returns the errors of the built-in validation. An admission policy answers with
@@ -120,7 +132,7 @@ func (g guard) statefulSamples(set *appsv1.StatefulSet, pod *corev1.Pod) []plan.
 
 var errUnrepeatable = errors.New("spec.template: Workload returns different pod templates for the same spec, " +
 	"so the pods would be replaced without end: sort what comes from a map, " +
-	"and use no clock, random value or resourceVersion")
+	"and use no clock, random value, resourceVersion, or status that a rollout changes")
 
 // repetitions is how often Workload has to return the same template. Go iterates over a map with
 // two keys in the same order 7 times out of 8, so this misses such a map once in 5,000 checks.
@@ -128,9 +140,7 @@ const repetitions = 64
 
 // checkRepeatable refuses a new pod template if Workload does not return it again.
 func (g guard) checkRepeatable() error {
-	template := workloads.Template(g.given)
-	isSame := func(other *corev1.PodTemplateSpec) bool { return equality.Semantic.DeepEqual(other, template) }
-	if !rollsOut(g.given) || g.accepted != nil && isSame(workloads.Template(g.accepted)) {
+	if !g.mayStartRollout() {
 		g.pending = nil
 		return nil
 	}
@@ -142,7 +152,7 @@ func (g guard) checkRepeatable() error {
 		if err != nil {
 			return err
 		}
-		if !isSame(workloads.Template(again)) {
+		if !sameTemplate(again, g.given) {
 			return errUnrepeatable
 		}
 	}
@@ -150,7 +160,7 @@ func (g guard) checkRepeatable() error {
 		return nil
 	}
 	// A clock shows only in the next second. By then, the rollout would have deleted a pod.
-	if g.pending != nil && isSame(workloads.Template(g.pending)) {
+	if g.pending != nil && sameTemplate(g.pending, g.given) {
 		if time.Since(g.pendingSince) < time.Second {
 			return errUnsure
 		}
@@ -162,6 +172,63 @@ func (g guard) checkRepeatable() error {
 		return errUnrepeatable
 	}
 	return errUnsure
+}
+
+// trialStatus has the fields that each rollout changes. A kind ignores the fields of other kinds.
+const trialStatus = `{"status": {
+	"replicas": %[1]d, "readyReplicas": %[1]d, "availableReplicas": %[1]d, "updatedReplicas": %[1]d,
+	"numberReady": %[1]d, "numberAvailable": %[1]d, "currentRevision": "%[1]d", "updateRevision": "%[1]d"
+}}`
+
+// checkFeedback refuses a new pod template that its own rollout would change, through the status.
+// It tries a status with all pods, and then one with a pod less. So a template may depend on a field
+// that changes only once, such as "initialized".
+func (g guard) checkFeedback() error {
+	if !g.mayStartRollout() || !g.mayReadStatus() {
+		return nil
+	}
+	all := int32(2) // with fewer, "any pod is ready" would be refused, too
+	if replicas := workloads.Replicas(g.given); replicas != nil {
+		all = max(all, *replicas)
+	} else if set, isDaemonSet := g.given.(*appsv1.DaemonSet); isDaemonSet {
+		all = max(all, set.Status.DesiredNumberScheduled)
+	}
+	resource, trial := apicalls.Copy(g.resource), apicalls.Copy(g.given)
+	workloadWith := func(pods int32) (plan.Object, error) {
+		if err := json.Unmarshal(fmt.Appendf(nil, trialStatus, pods), trial); err != nil {
+			return nil, err
+		}
+		if err := g.applyStatus(resource, trial); err != nil {
+			return nil, err
+		}
+		return g.workload(resource)
+	}
+	before, errBefore := workloadWith(all)
+	during, errDuring := workloadWith(all - 1)
+	if errBefore != nil || errDuring != nil || sameTemplate(before, during) {
+		return nil // an error about a made-up status proves nothing
+	}
+	return errUnrepeatable
+}
+
+// mayReadStatus is false if the resource has the same pod template without its status.
+func (g guard) mayReadStatus() bool {
+	resource := apicalls.Copy(g.resource)
+	status := reflect.ValueOf(resource).Elem().FieldByName("Status")
+	if !status.CanSet() {
+		return true
+	}
+	status.SetZero()
+	workload, err := g.workload(resource)
+	return err != nil || !sameTemplate(workload, g.given)
+}
+
+func (g guard) mayStartRollout() bool {
+	return rollsOut(g.given) && (g.accepted == nil || !sameTemplate(g.accepted, g.given))
+}
+
+func sameTemplate(a, b plan.Object) bool {
+	return equality.Semantic.DeepEqual(workloads.Template(a), workloads.Template(b))
 }
 
 // affectsRunningPods reports whether the plan writes a child while the workload has pods.

@@ -9,7 +9,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,6 +26,14 @@ func addVersionLabel(workload plan.Object) { workloads.Template(workload).Labels
 
 func mainContainer(workload plan.Object) *corev1.Container {
 	return &workloads.Template(workload).Spec.Containers[0]
+}
+
+func readyPodsOf(workload plan.Object) int {
+	var counts struct {
+		Status struct{ ReadyReplicas, NumberReady int }
+	}
+	throughJSON(workload, &counts)
+	return counts.Status.ReadyReplicas + counts.Status.NumberReady
 }
 
 // A mistake gets a Warning, and loses no pod or claim. The resource can still be deleted.
@@ -69,6 +80,11 @@ func testGuard(n tenant) {
 		"clock in the template": {
 			kinds:   []string{"StatefulSet"},
 			mistake: func(w plan.Object) { mainContainer(w).Args = []string{time.Now().Format(time.RFC3339)} },
+			want:    "spec.template: Workload returns different pod templates",
+		},
+		"status in the template": {
+			kinds:   []string{"StatefulSet", "Deployment", "DaemonSet"},
+			mistake: func(w plan.Object) { mainContainer(w).Args = []string{fmt.Sprint(readyPodsOf(w))} },
 			want:    "spec.template: Workload returns different pod templates",
 		},
 		"completion mode": {
@@ -229,6 +245,55 @@ func testTwoPlanners(n tenant) {
 	n.run(mgr, wrapped(storeAs("Job")))
 	n.create(n.store("db"))
 	n.awaitEvent(conflict)
+}
+
+// A template may depend on a part of the status that its rollout does not change.
+func testStableStatusInTemplate(n tenant) {
+	s := n.startStore(storeAs("StatefulSet", func(w plan.Object) {
+		if readyPodsOf(w) > 0 {
+			mainContainer(w).Args = []string{"--join"}
+		}
+	}))
+	n.patch(s, `{"spec": {"changed": true}}`)
+	n.await("an updated pod", func() bool {
+		return slices.ContainsFunc(n.pods(), func(pod corev1.Pod) bool { return len(pod.Spec.Containers[0].Args) > 0 })
+	})
+}
+
+// No rollout starts if the controller may delete pods, but no longer create them.
+func testRevokedPermission(n tenant) {
+	rights := grant(n.t, n.Cluster, n.namespace, []string{n.namespace}, "*")
+	mgr, s := n.manager(rights), n.store("db")
+	n.run(mgr, storeAs("StatefulSet"))
+	n.create(s)
+	n.awaitPods(2)
+	before := n.ownedPodsAndClaims()
+	n.patch(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: n.namespace}}, `{"rules": [
+		{"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch", "update", "patch", "delete"]},
+		{"apiGroups": ["*"], "resources": ["events", "controllerrevisions"], "verbs": ["create"]}
+	]}`)
+	n.await("the new role", func() bool {
+		empty := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: n.namespace}}
+		return apierrors.IsForbidden(mgr.GetClient().Create(n.t.Context(), empty))
+	})
+	n.patch(s, `{"spec": {"image": "server:2"}}`)
+	n.awaitEvent("RequestRefused cannot create Pod")
+	if after := n.ownedPodsAndClaims(); !slices.Equal(before, after) {
+		n.t.Errorf("the store had %q, and now has %q", before, after)
+	}
+}
+
+// The Warning comes although the cache of the manager cannot sync.
+func testUndecodable(n tenant) {
+	s := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": "two"}}}
+	s.SetGroupVersionKind(storeKind)
+	s.SetNamespace(n.namespace)
+	s.SetName("db")
+	n.create(s)
+	n.run(n.manager(n.Config), storeAs("StatefulSet"))
+	n.awaitEvent("Invalid the operator cannot decode Store " + n.namespace + "/db")
+	n.patch(s, `{"spec": {"replicas": 2, "image": "server:1"}}`)
+	n.awaitPods(2)
 }
 
 // The claim of a surplus pod gets that pod as its owner, which this cluster allows only with a

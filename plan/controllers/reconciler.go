@@ -102,6 +102,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	switch refused, isRefused := errors.AsType[refusal](err); {
 	case isRefused:
 		server.refusals = append(server.refusals, refused)
+		round.Retry = retryFailed
 	case errors.Is(err, errUnsure):
 		return ctrl.Result{RequeueAfter: r.lookAgain()}, nil
 	case err != nil:
@@ -122,8 +123,8 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 }
 
 const (
-	// retryFailed is when to plan again after a panic, or while the cache hides an object. No event
-	// says when that object is gone.
+	// retryFailed is when to plan again after a panic, after a refused check, or while the cache
+	// hides an object. No event says when such a problem ends.
 	retryFailed = 10 * time.Second
 	// retryInvalid is when to plan an invalid object again, if nothing changes. Workload may read
 	// something that the controller does not watch.

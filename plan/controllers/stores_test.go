@@ -42,6 +42,9 @@ func TestStores(t *testing.T) {
 		"unread status":        testUnreadStatus,
 		"overwritten status":   testOverwrittenStatus,
 		"lasting refusal":      testLastingRefusal,
+		"revoked permission":   testRevokedPermission,
+		"stable status":        testStableStatusInTemplate,
+		"undecodable":          testUndecodable,
 		"takeover":             testTakeovers,
 	})
 }
