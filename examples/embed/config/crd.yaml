@@ -33,7 +33,9 @@ spec:
             properties:
               replicas: {type: integer, format: int32, minimum: 0}
               image: {type: string}
-              storage: {x-kubernetes-int-or-string: true}
+              storage: # One value that Go cannot decode, such as 10GB, would block all Databases.
+                x-kubernetes-int-or-string: true
+                pattern: '^[0-9]+(\.[0-9]+)?([KMGTPE]i|[kMGTPE])?$'
           status: # the fields of the status of a StatefulSet, and the selector
             type: object
             x-kubernetes-preserve-unknown-fields: true
