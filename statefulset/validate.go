@@ -119,7 +119,7 @@ func validateApplication(app Application) field.ErrorList {
 			errs = append(errs, validateSteered(sts, sets.Index(i))...)
 		}
 	}
-	return append(errs, validateNoNil(app.Pods, field.NewPath("pods"))...)
+	return append(errs, speccheck.NoNil(app.Pods, field.NewPath("pods"))...)
 }
 
 func validateSteered(sts *appsv1.StatefulSet, path *field.Path) field.ErrorList {
@@ -145,7 +145,7 @@ func validateGrowth(sts *appsv1.StatefulSet, claims []*corev1.PersistentVolumeCl
 		speccheck.Name(sts),
 		validateOrder(sts, spec),
 		speccheck.Selector(sts.Spec.Selector, spec.Child("selector")),
-		validateNoNil(claims, field.NewPath("claims")),
+		speccheck.NoNil(claims, field.NewPath("claims")),
 	)
 	for i, template := range sts.Spec.VolumeClaimTemplates {
 		if size := template.Spec.Resources.Requests.Storage(); size.Sign() <= 0 {
@@ -154,11 +154,4 @@ func validateGrowth(sts *appsv1.StatefulSet, claims []*corev1.PersistentVolumeCl
 		}
 	}
 	return errs
-}
-
-func validateNoNil[T any](list []*T, path *field.Path) field.ErrorList {
-	if i := slices.Index(list, nil); i >= 0 {
-		return field.ErrorList{field.Required(path.Index(i), "must not be nil")}
-	}
-	return nil
 }
