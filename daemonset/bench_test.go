@@ -26,3 +26,26 @@ func BenchmarkPlan(b *testing.B) {
 		})
 	}
 }
+
+// The time for each node stays about the same as the cluster grows. A third of the nodes are down.
+func BenchmarkSteer(b *testing.B) {
+	for _, size := range []int{50, 500, 5000} {
+		b.Run(fmt.Sprint(size, " nodes"), func(b *testing.B) {
+			var names []string
+			for i := range size {
+				names = append(names, fmt.Sprintf("node-%04d", i*7919%size))
+			}
+			fleet := fleetWithOldPods(names...)
+			fleet.IgnoreDownNodes = true
+			for _, n := range fleet.Nodes[:size/3] {
+				down(n)
+			}
+			for b.Loop() {
+				if result, err := daemonset.Steer(fleet); err != nil || result.Empty() {
+					b.Fatal(result, err)
+				}
+			}
+			b.ReportMetric(float64(b.Elapsed())/float64(b.N*size), "ns/node")
+		})
+	}
+}

@@ -26,6 +26,9 @@
 // [ShouldRun], [MayRun] and [NewPod] answer questions about single nodes, also about nodes that do
 // not exist yet. Package plan/workloads has the commands of "kubectl rollout".
 //
+// [Steer] is for a DaemonSet that Kubernetes runs with the update strategy OnDelete. It only chooses
+// the outdated pods to delete, so that a bad template cannot reach all nodes.
+//
 // The zero [Policy] does what the DaemonSet controller of Kubernetes 1.37 does with its default
 // feature gates. The file internal/conformance/DEVIATIONS.md lists the differences, each with an
 // example. In addition, a selector that requires a value of the label controller-revision-hash is

@@ -56,3 +56,34 @@ func validateStrategy(strategy *appsv1.DaemonSetUpdateStrategy, path *field.Path
 	}
 	return nil
 }
+
+// validateFleet lists what is wrong in the input of [Steer].
+func validateFleet(fleet Fleet) field.ErrorList {
+	budget, path := field.NewPath("maxUnavailable"), field.NewPath("daemonSet")
+	errs := slices.Concat(
+		speccheck.IntOrPercent(&fleet.MaxUnavailable, budget),
+		speccheck.NotMoreThan100Percent(&fleet.MaxUnavailable, budget),
+		speccheck.NoNil(fleet.Revisions, field.NewPath("revisions")),
+		speccheck.NoNil(fleet.Nodes, field.NewPath("nodes")),
+		speccheck.NoNil(fleet.Pods, field.NewPath("pods")),
+	)
+	if fleet.Now.IsZero() {
+		errs = append(errs, field.Required(field.NewPath("now"), "give the current time"))
+	}
+	if fleet.BrokenAfter < 0 {
+		errs = append(errs, field.Invalid(field.NewPath("brokenAfter"), fleet.BrokenAfter.String(),
+			"must not be negative: 0 means 10 minutes"))
+	}
+	ds := fleet.DaemonSet
+	if ds == nil {
+		return append(errs, field.Required(path, "must not be nil"))
+	}
+	if strategy := ds.Spec.UpdateStrategy.Type; strategy != appsv1.OnDeleteDaemonSetStrategyType {
+		errs = append(errs, field.Invalid(path.Child("spec", "updateStrategy", "type"), strategy,
+			"must be OnDelete, or Kubernetes itself replaces the pods"))
+	}
+	if len(fleet.Nodes) == 0 && ds.Status.DesiredNumberScheduled > 0 { // the update would look finished
+		errs = append(errs, field.Required(field.NewPath("nodes"), "give all nodes of the cluster"))
+	}
+	return append(errs, speccheck.Selector(ds.Spec.Selector, path.Child("spec", "selector"))...)
+}

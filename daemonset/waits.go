@@ -41,17 +41,26 @@ func waits(ds daemonSet, nodes []*daemonNode, memory Memory, undone []plan.Undon
 					For: plan.WaitPerson, Object: plan.RefTo(p.Pod), Delete: plan.RefTo(p.Pod),
 					Reason: fmt.Sprintf("delete pod %s to update it, since the update strategy is OnDelete", p.Name),
 				})
-			case p.ready:
-				wait(plan.WaitPodAvailable, plan.RefTo(p.Pod), p.availableAt,
-					"pod %s on node %s is ready, but minReadySeconds (%d) has not passed", p.Name, n.name, ds.Spec.MinReadySeconds)
-			case p.Spec.NodeName == "":
-				wait(plan.WaitPodScheduled, plan.RefTo(p.Pod), time.Time{}, "pod %s for node %s %s", p.Name, n.name, pods.Problem(p.Pod))
 			default:
-				wait(plan.WaitPodReady, plan.RefTo(p.Pod), time.Time{}, "pod %s on node %s %s", p.Name, n.name, pods.Problem(p.Pod))
+				result.Actions = append(result.Actions, waitUntilAvailable(p, n.name, ds.Spec.MinReadySeconds))
 			}
 		}
 	}
 	return result
+}
+
+// waitUntilAvailable says why an active pod is not available.
+func waitUntilAvailable(p *daemonPod, node string, minReadySeconds int32) plan.Wait {
+	switch {
+	case p.ready:
+		wait := waitFor(plan.WaitPodAvailable, p.Pod,
+			"pod %s on node %s is ready, but minReadySeconds (%d) has not passed", p.Name, node, minReadySeconds)
+		wait.Until = p.availableAt
+		return wait
+	case p.Spec.NodeName == "":
+		return waitFor(plan.WaitPodScheduled, p.Pod, "pod %s for node %s %s", p.Name, node, pods.Problem(p.Pod))
+	}
+	return waitFor(plan.WaitPodReady, p.Pod, "pod %s on node %s %s", p.Name, node, pods.Problem(p.Pod))
 }
 
 // waitForDeletion is the plan for a DaemonSet that is being deleted. Its revisions may be gone

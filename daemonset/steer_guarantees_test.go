@@ -1,0 +1,135 @@
+package daemonset_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// The conditions of these guarantees are in checkPlan and playFleet, under the names of the tests.
+// They are checked in all states of a small cluster, and in random histories with simulated kubelets.
+
+// Steering deletes the pod of a working node only if at most maxUnavailable nodes are down afterward.
+//
+// Exception: A pod or a node can fail before the cache shows it.
+//
+// Exception: A ready pod counts as working until its first crash, so set minReadySeconds. An outdated
+// pod also counts as working between two crashes.
+//
+// Exception: A node may not count for its first five minutes. With ignoreDownNodes, a node that is not
+// ready may not count, unless this update has replaced its pod.
+//
+// Exception: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps the
+// pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
+func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name: "counts only the nodes that Kubernetes desires",
+		steer: misreading(func(fleet *daemonset.Fleet) {
+			fleet.Nodes = slices.DeleteFunc(fleet.Nodes, func(n *corev1.Node) bool {
+				return !daemonset.ShouldRun(fleet.DaemonSet, n).ShouldRun
+			})
+		}),
+	}, steerMutant{
+		name:  "trusts a pod between two crashes",
+		steer: seeingContainers(func(c *corev1.ContainerStatus) { c.LastTerminationState.Terminated = nil }),
+	}, steerMutant{
+		name:     "does not count a node that is out of service",
+		steer:    misreading(func(fleet *daemonset.Fleet) { fleet.Facts = nil }),
+		inStates: true,
+	})
+}
+
+// A bad template does not spread: even a pod that is not ready is deleted only if at most
+// maxUnavailable replacements are unfinished afterward.
+//
+// Exception: While an updated pod works, the bound does not apply to a pod in which no container runs,
+// if that pod has been down for brokenAfter or has never run.
+//
+// Exception: Each change of the template begins a new count. A node that does not count as down has no
+// unfinished replacement.
+//
+// Exception: Kubernetes uses the new template for each pod that it creates, also on a new node.
+func TestGuaranteeSteerNoSpread(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:  "replaces all unready pods, as RollingUpdate does",
+		steer: rollingUpdate,
+	}, steerMutant{
+		name:     "takes an unready pod for dead",
+		steer:    seeingContainers(func(c *corev1.ContainerStatus) { c.State.Running = nil }),
+		inStates: true,
+	})
+}
+
+// Steering deletes no pod on a held node, and no pod during a pause.
+//
+// Exception: Kubernetes itself deletes the pod if the new template no longer selects its node.
+func TestGuaranteeSteerHold(t *testing.T) {
+	checkSteering(t,
+		steerMutant{name: "ignores holds", steer: misreading(func(fleet *daemonset.Fleet) { fleet.Facts = nil })},
+		steerMutant{name: "ignores a pause", steer: misreading(func(fleet *daemonset.Fleet) { fleet.Pause = "" })})
+}
+
+// Steering deletes no pod that would not come back because its node is unreachable, or has a taint
+// that the template does not tolerate.
+//
+// Exception: The node can fail or get the taint after it was read. Steering also cannot foresee that
+// the new pod is refused, or does not fit on the node.
+func TestGuaranteeSteerPodComesBack(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:     "ignores taints",
+		steer:    seeingNodes(func(n *corev1.Node) { n.Spec.Taints = nil }),
+		inStates: true,
+	}, steerMutant{
+		name:  "deletes a pod that tolerates its unreachable node",
+		steer: seeingNodes(func(n *corev1.Node) { n.Status.Conditions = nil }),
+	})
+}
+
+// Steering deletes only outdated pods, so a rollback keeps the pods that were not updated yet.
+func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name: "takes each pod from before the last release for outdated",
+		steer: misreading(func(fleet *daemonset.Fleet) {
+			changeCopies(fleet.Pods, func(p *corev1.Pod) {
+				if p.CreationTimestamp.Before(&fleet.Revisions[len(fleet.Revisions)-1].CreationTimestamp) {
+					old(p)
+				}
+			})
+		}),
+	})
+}
+
+// A good template reaches all nodes however broken the old pods are, and only then is the plan empty.
+//
+// Exception: The nodes have to be ready, in service, not held, and free of taints that the template
+// does not tolerate. Steering does not repair a pod that already has the template.
+func TestGuaranteeSteerConverges(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name: "never asks to be called again",
+		steer: func(fleet daemonset.Fleet) (plan.Result, error) {
+			result, err := daemonset.Steer(fleet)
+			return plan.Result{Actions: result.Actions}, err
+		},
+	})
+}
+
+// Each stall of an update ends by itself, or the plan asks a person and names a pod.
+//
+// Exception: A pause, a hold and a node that is out of service have Waits of their own, and never expire.
+//
+// Exception: Nobody is asked while pods or nodes keep failing and recovering within brokenAfter, or if
+// all pods have the new template.
+//
+// Exception: If Kubernetes does not write the status, the plan only waits for the controller. The same
+// holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields.
+func TestGuaranteeSteerStallAsks(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:  "waits for a day",
+		steer: misreading(func(fleet *daemonset.Fleet) { fleet.BrokenAfter = 24 * time.Hour }),
+	})
+}

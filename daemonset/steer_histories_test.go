@@ -1,0 +1,110 @@
+package daemonset_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// fleetTroubles each get a random node.
+var fleetTroubles = []struct {
+	name   string
+	happen func(w *fleetWorld, m *machine)
+}{
+	{"a pod is evicted", func(w *fleetWorld, m *machine) { w.change(m, steertest.Delete) }},
+	{"a pod crashes", func(w *fleetWorld, m *machine) { w.change(m, steertest.Crash) }},
+	{"a pod fails its probe", func(w *fleetWorld, m *machine) { w.failProbes(true, m) }},
+	{"all probes fail", func(w *fleetWorld, _ *machine) { w.failProbes(true, w.machines...) }},
+	{"all probes pass", func(w *fleetWorld, _ *machine) { w.failProbes(false, w.machines...) }},
+	{"a node is unreachable", func(w *fleetWorld, m *machine) { m.setReady(corev1.ConditionUnknown, w.Now) }},
+	{"a node is not ready", func(w *fleetWorld, m *machine) { m.setReady(corev1.ConditionFalse, w.Now) }},
+	{"a node recovers", func(w *fleetWorld, m *machine) { m.setReady(corev1.ConditionTrue, w.Now) }},
+	{"a node is tainted", func(_ *fleetWorld, m *machine) { reserved(m.node) }},
+	{"a node is held", func(_ *fleetWorld, m *machine) { m.Hold = "busy" }},
+	{"a node is drained", func(_ *fleetWorld, m *machine) { m.NodeFacts = daemonset.NodeFacts{OutOfService: true} }},
+	{"a node joins", func(w *fleetWorld, _ *machine) { w.join() }},
+	{"a node leaves, and another joins", func(w *fleetWorld, m *machine) {
+		w.machines = slices.DeleteFunc(w.machines, func(other *machine) bool { return other == m })
+		w.join()
+	}},
+	{"the cache stands still", func(w *fleetWorld, _ *machine) { w.staleUntil = w.Now.Add(time.Minute) }},
+	{"the host restarts, and compares its cache with the pods", func(w *fleetWorld, _ *machine) {
+		w.deleted = map[types.UID]bool{}
+		for _, m := range w.machines {
+			if m.cached != nil {
+				w.deleted[m.cached.UID] = m.pod == nil || m.pod.UID != m.cached.UID || m.pod.DeletionTimestamp != nil
+			}
+		}
+	}},
+	{"a rollback", func(w *fleetWorld, _ *machine) { w.release(firstRelease) }},
+	{"a pause of one minute", func(w *fleetWorld, _ *machine) {
+		w.Pause = "a freeze"
+		w.runFor(time.Minute)
+		w.Pause = ""
+	}},
+}
+
+var reserved = tainted("reserved", corev1.TaintEffectNoSchedule)
+
+func toleratingAll(ds *appsv1.DaemonSet) {
+	ds.Spec.Template.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
+}
+
+func oneOf[T any](random *rand.Rand, values ...T) T { return values[random.IntN(len(values))] }
+
+// playFleet plays releases with troubles, lets them come to rest, and then repairs the nodes and the
+// template. It returns the guarantees that are broken.
+func playFleet(seed uint64, steer steerFunc) map[string]string {
+	random := rand.New(rand.NewPCG(seed, 0))
+	w := newFleetWorld(6, firstRelease, steer, oneOf(random, toleratingAll, minReady(0), minReady(30)))
+	w.MaxUnavailable, w.IgnoreDownNodes = intstr.FromInt(random.IntN(4)), oneOf(random, false, true)
+	w.needsPod = random.IntN(8) == 0
+	w.note("history %d, tolerates all taints: %v, nodes need the pod: %v", seed, w.toleratesAll(), w.needsPod)
+	playTroubles := func(count int) {
+		for range count {
+			trouble, m := oneOf(random, fleetTroubles...), oneOf(random, w.machines...)
+			w.note("%s (%s)", trouble.name, m.node.Name)
+			trouble.happen(w, m)
+			w.runFor(oneOf(random, time.Second, 4*time.Second, 30*time.Second, 2*time.Minute, 11*time.Minute))
+		}
+	}
+	playTroubles(random.IntN(3))
+	for range 1 + random.IntN(2) {
+		w.release(oneOf(random, steertest.Good, steertest.CannotStart, steertest.Crashes,
+			steertest.BrokenSidecar, steertest.NeverReady, killsNode))
+		playTroubles(random.IntN(6))
+	}
+
+	w.note("all nodes are in service")
+	for _, m := range w.machines {
+		m.OutOfService = false
+	}
+	w.require("StallAsks", w.runUntil(time.Hour, func() bool {
+		return w.count(w.isOutdated) == 0 || w.waitsFor(plan.WaitPerson, plan.WaitPodHeld)
+	}))
+
+	w.runFor(time.Second)
+	w.release(oneOf(random, firstRelease, fixedRelease))
+	w.needsPod = false
+	for _, m := range w.machines {
+		m.Hold = ""
+		m.setReady(corev1.ConditionTrue, w.Now)
+		if m.pod != nil && releaseOf(m.pod) == killsNode {
+			m.pod = nil
+		}
+		if !w.isOutdated(m) { // Steer has to replace the others
+			w.failProbes(false, m)
+		}
+	}
+	w.require("Converges", w.runUntil(time.Hour, func() bool { return len(w.plan.Actions) == 0 }))
+	return w.broken
+}

@@ -1,0 +1,109 @@
+package daemonset_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+)
+
+// Steer has no memory. So instead of searching for the states that a cluster can reach, this file
+// checks the plan for every combination of nodes, one hour after a release.
+
+var podStates = []struct {
+	name          string
+	release       steertest.Release // empty if the pod is missing
+	age           time.Duration
+	change        func(*corev1.Pod, time.Time) *corev1.Pod
+	isReplacement bool
+}{
+	{name: "an old pod", release: firstRelease, age: 2 * time.Hour},
+	{name: "a new pod", release: steertest.Good, age: time.Minute, isReplacement: true},
+	{name: "a new pod that starts", release: steertest.Good, age: 3 * time.Second, isReplacement: true},
+	{name: "no pod", isReplacement: true},
+	{name: "a terminating pod", release: firstRelease, age: 2 * time.Hour, change: steertest.Delete, isReplacement: true},
+	{name: "an old pod that has just crashed", release: firstRelease, age: 2 * time.Hour, change: steertest.Crash},
+	{name: "an old pod in a crash loop", release: steertest.Crashes, age: 2 * time.Hour},
+	{name: "an old pod that is not ready", release: steertest.NeverReady, age: 2 * time.Hour},
+	{name: "an old pod that never ran", release: steertest.CannotStart, age: 2 * time.Hour},
+}
+
+var nodeStates = []struct {
+	name  string
+	apply func(*machine)
+}{
+	{"ready", func(*machine) {}},
+	{"held", func(m *machine) { m.Hold = "busy" }},
+	{"out of service", func(m *machine) { m.OutOfService = true }},
+	{"tainted", func(m *machine) { reserved(m.node) }},
+	{"joining", func(m *machine) { m.node.CreationTimestamp.Time = now.Add(-time.Minute) }},
+	{"unreachable", func(m *machine) { m.setReady(corev1.ConditionUnknown, now) }},
+	{"not ready, and not tainted yet", func(m *machine) {
+		m.setReady(corev1.ConditionFalse, now)
+		m.node.Spec.Taints = nil
+	}},
+	{"unreachable since before the release", func(m *machine) {
+		m.setReady(corev1.ConditionUnknown, now.Add(-90*time.Minute))
+		m.isReplaced = false
+	}},
+}
+
+// allStatesOf returns a node in each of its states. The name of the node describes the state.
+func (w *fleetWorld) allStatesOf(name string) (states []*machine) {
+	for _, nodeState := range nodeStates {
+		for _, state := range podStates {
+			m := &machine{isReplaced: state.isReplacement}
+			m.node = node(fmt.Sprintf("%s (%s, with %s)", name, nodeState.name, state.name))
+			m.setReady(corev1.ConditionTrue, time.Time{})
+			nodeState.apply(m)
+			if at := now.Add(-state.age); state.release != "" {
+				m.pod = w.newPod(m.node.Name, state.release, at)
+				for !at.IsZero() && !at.After(now) {
+					m.pod, at = w.kubelet.Sync(m.pod, at)
+				}
+			}
+			if state.change != nil {
+				w.change(m, state.change)
+			}
+			states = append(states, m)
+		}
+	}
+	return states
+}
+
+// searchFleet checks clusters of three nodes, and returns the guarantees that are broken. Unless the
+// flag -states asks for a complete search, the first node is ready and has a ready pod.
+func searchFleet(steer steerFunc, until string) (broken map[string]string, states int) {
+	w := newFleetWorld(0, steertest.Good, steer)
+	a, b, c := w.allStatesOf("a"), w.allStatesOf("b"), w.allStatesOf("c")
+	if flagValue[int]("states") < 300_000 {
+		a = a[:2]
+	}
+	for i := range a {
+		for j := i; j < len(b) && w.broken[until] == ""; j++ {
+			for k := j; k < len(c); k++ {
+				w.machines = []*machine{a[i], b[j], c[k]}
+				w.log = []string{a[i].node.Name, b[j].node.Name, c[k].node.Name}
+				for _, w.MaxUnavailable = range []intstr.IntOrString{intstr.FromInt32(1), intstr.FromInt32(2)} {
+					for _, w.IgnoreDownNodes = range []bool{false, true} {
+						w.decide()
+						states++
+					}
+				}
+			}
+		}
+	}
+	return w.broken, states
+}
+
+func TestSteerStates(t *testing.T) {
+	broken, states := searchedFleet()
+	t.Logf("%d states", states)
+	for name, failure := range broken {
+		t.Errorf("guarantee Steer%s: %s", name, failure)
+	}
+}

@@ -1,0 +1,130 @@
+package daemonset_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// fleetWithOldPods has a working, outdated pod on each node.
+func fleetWithOldPods(names ...string) daemonset.Fleet {
+	fleet := daemonset.Fleet{Now: now, DaemonSet: agent(onDelete), Revisions: history(), Nodes: nodes(names...)}
+	fleet.DaemonSet.Status.ObservedGeneration = 1
+	fleet.DaemonSet.Status.DesiredNumberScheduled = int32(len(names))
+	for _, name := range names {
+		fleet.Pods = append(fleet.Pods, pod(name, old))
+	}
+	return fleet
+}
+
+func TestSteer(t *testing.T) {
+	type fleet = daemonset.Fleet
+	for name, test := range map[string]struct {
+		change  func(*fleet)
+		deletes int
+		says    string // a part of the plan or of the error
+	}{
+		"the default budget":  {change: func(*fleet) {}, deletes: 1, says: "pod-a"},
+		"a percentage":        {change: func(f *fleet) { f.MaxUnavailable = intstr.Parse("34%") }, deletes: 2},
+		"an unready pod":      {change: func(f *fleet) { unready(f.Pods[2]) }, deletes: 1, says: "pod-c"},
+		"a newer pod":         {change: func(f *fleet) { createdAgo(time.Minute)(f.Pods[1]) }, deletes: 1, says: "pod-b"},
+		"a failed pod":        {change: func(f *fleet) { failed(f.Pods[1]) }, says: "has finished"},
+		"an old status":       {change: func(f *fleet) { f.DaemonSet.Generation++ }, says: "do not reflect"},
+		"a missing revision":  {change: func(f *fleet) { f.Revisions = f.Revisions[:1] }, says: "do not reflect"},
+		"a deleted DaemonSet": {change: func(f *fleet) { f.DaemonSet.DeletionTimestamp = &metav1.Time{} }, says: "being deleted"},
+		"a node that joins": {deletes: 1, says: "node d has no pod", change: func(f *fleet) {
+			f.Nodes = append(f.Nodes, node("d", func(n *corev1.Node) { n.CreationTimestamp.Time = now }))
+		}},
+		"a pod that is not created": {says: "describe daemonset agent", change: func(f *fleet) {
+			written := &metav1.Time{Time: now.Add(-time.Hour)}
+			f.DaemonSet.ManagedFields = []metav1.ManagedFieldsEntry{{Subresource: "status", Time: written}}
+			f.Pods = f.Pods[1:]
+		}},
+
+		"no time":           {change: func(f *fleet) { f.Now = time.Time{} }, says: "now: Required"},
+		"no DaemonSet":      {change: func(f *fleet) { f.DaemonSet = nil }, says: "daemonSet: Required"},
+		"no selector":       {change: func(f *fleet) { f.DaemonSet.Spec.Selector = nil }, says: "daemonSet.spec.selector"},
+		"no nodes":          {change: func(f *fleet) { f.Nodes = nil }, says: "nodes: Required"},
+		"a nil pod":         {change: func(f *fleet) { f.Pods[1] = nil }, says: "pods[1]: Required"},
+		"RollingUpdate":     {change: func(f *fleet) { f.DaemonSet = agent() }, says: "must be OnDelete"},
+		"a negative budget": {change: func(f *fleet) { f.MaxUnavailable.IntVal = -1 }, says: "maxUnavailable: Invalid"},
+		"a negative time":   {change: func(f *fleet) { f.BrokenAfter = -1 }, says: "brokenAfter: Invalid"},
+	} {
+		input := fleetWithOldPods("a", "b", "c")
+		test.change(&input)
+		result, err := daemonset.Steer(input)
+		got := fmt.Sprint(result.Actions, err)
+		if strings.Count(got, "delete Pod") != test.deletes || !strings.Contains(got, test.says) {
+			t.Errorf("%s: got %s, want %d deletions and %q", name, got, test.deletes, test.says)
+		}
+	}
+}
+
+func TestSteerIgnoresNodesThatWereDown(t *testing.T) {
+	for name, w := range map[string]*fleetWorld{
+		"without tolerations": newFleetWorld(8, firstRelease, daemonset.Steer),
+		"with tolerations":    newFleetWorld(8, firstRelease, daemonset.Steer, toleratingAll),
+	} {
+		w.IgnoreDownNodes = true
+		w.machines[0].setReady(corev1.ConditionFalse, w.Now)
+		for _, m := range w.machines[1:4] {
+			m.setReady(corev1.ConditionUnknown, w.Now)
+		}
+		w.machines[1].pod = nil
+		w.change(w.machines[2], steertest.Delete)
+		w.runFor(time.Minute)
+		for _, release := range []steertest.Release{steertest.Good, firstRelease, steertest.NeverReady, fixedRelease} {
+			w.release(release)
+			w.runFor(5 * time.Minute)
+			if done := w.count(w.isDone); done != 4 && release != steertest.NeverReady {
+				t.Errorf("%s: release %s has reached %d of the 4 ready nodes: %v", name, release, done, w.plan.Actions)
+			}
+		}
+	}
+}
+
+func TestSteerCountsNodesThatAnEarlierTemplateKilled(t *testing.T) {
+	w := newFleetWorld(4, firstRelease, daemonset.Steer)
+	w.IgnoreDownNodes = true
+	for _, release := range []steertest.Release{killsNode, fixedRelease} {
+		w.release(release)
+		w.runFor(time.Hour)
+	}
+	if says := fmt.Sprint(w.plan.Actions); len(w.deleted) != 1 || !strings.Contains(says, "Repair or delete the node") {
+		t.Errorf("%d pods were deleted, and the plan is %s", len(w.deleted), says)
+	}
+}
+
+// The times are simulated. The nodes join one by one, so the pods are in all phases of their loops.
+func TestSteerRepairTime(t *testing.T) {
+	repair := func(steer steerFunc) time.Duration {
+		idle := func(daemonset.Fleet) (_ plan.Result, _ error) { return }
+		w := newFleetWorld(0, steertest.Crashes, idle)
+		for range 100 {
+			w.join()
+			w.runFor(3 * time.Second)
+		}
+		w.runFor(30 * time.Minute)
+		w.steer, w.MaxUnavailable = steer, intstr.FromInt32(2)
+		w.release(fixedRelease)
+		start := w.Now
+		if !w.runUntil(time.Hour, func() bool { return w.count(w.isDone) == 100 }) {
+			t.Fatalf("the pods are not repaired: %v", w.plan.Actions)
+		}
+		return w.Now.Sub(start)
+	}
+	rolled, steered := repair(rollingUpdate), repair(daemonset.Steer)
+	t.Logf("RollingUpdate repairs 100 pods in %v, and steering in %v", rolled, steered)
+	if steered > 3*rolled {
+		t.Error("steering takes more than three times as long")
+	}
+}

@@ -1,0 +1,251 @@
+package daemonset_test
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+	podstate "github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/revisions"
+	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// These releases run like steertest.Good. The name of a release is also the hash of its revision.
+const (
+	firstRelease steertest.Release = "first"
+	fixedRelease steertest.Release = "fixed"
+	killsNode    steertest.Release = "kills-node" // the node is unreachable once the pod runs
+)
+
+type steerFunc = func(daemonset.Fleet) (plan.Result, error)
+
+// fleetWorld is a cluster with a clock, simulated kubelets, and a host that steers the DaemonSet.
+type fleetWorld struct {
+	daemonset.Fleet // without the nodes and the pods
+	machines        []*machine
+	wanted          steertest.Release
+	kubelet         *steertest.Kubelet
+	serial          int
+	needsPod        bool // a node is not ready without a pod, as with a network plugin
+
+	steer      steerFunc
+	plan       plan.Result
+	staleUntil time.Time          // the host sees no change of a pod until then
+	deleted    map[types.UID]bool // the host waits until its cache shows these deletions
+
+	log    []string
+	broken map[string]string // the first failure of each guarantee
+}
+
+// machine is a node with its pod.
+type machine struct {
+	daemonset.NodeFacts
+	node        *corev1.Node
+	pod, cached *corev1.Pod
+	changesAt   time.Time // when the kubelet has to look at the pod again
+	isReplaced  bool      // steering has deleted a pod here since the last release
+}
+
+// newFleetWorld returns a cluster that has run a release for an hour.
+func newFleetWorld(nodes int, release steertest.Release, steer steerFunc, edits ...func(*appsv1.DaemonSet)) *fleetWorld {
+	w := &fleetWorld{
+		Fleet:   daemonset.Fleet{Now: now.Add(-time.Hour), DaemonSet: agent(append(edits, onDelete)...)},
+		kubelet: steertest.NewKubelet(),
+		steer:   steer,
+		deleted: map[types.UID]bool{},
+		broken:  map[string]string{},
+	}
+	for range nodes {
+		w.join()
+	}
+	w.release(release)
+	w.runFor(time.Hour)
+	return w
+}
+
+func (w *fleetWorld) note(format string, args ...any) {
+	w.log = append(w.log, w.Now.Format(time.TimeOnly)+" "+fmt.Sprintf(format, args...))
+}
+
+func (w *fleetWorld) join() {
+	w.serial++
+	m := &machine{node: node(fmt.Sprint("node-", w.serial))}
+	m.node.CreationTimestamp.Time = w.Now
+	m.setReady(corev1.ConditionTrue, w.Now)
+	w.machines = append(w.machines, m)
+}
+
+// setReady sets the condition of the node, and its taints as Kubernetes does.
+func (m *machine) setReady(status corev1.ConditionStatus, since time.Time) {
+	if len(m.node.Status.Conditions) == 0 || m.readiness() != status {
+		condition := corev1.NodeCondition{Type: corev1.NodeReady, Status: status, LastTransitionTime: metav1.NewTime(since)}
+		m.node.Status.Conditions = []corev1.NodeCondition{condition}
+	}
+	m.node.Spec.Taints = nil
+	switch status {
+	case corev1.ConditionFalse:
+		tainted(corev1.TaintNodeNotReady, corev1.TaintEffectNoSchedule)(m.node)
+	case corev1.ConditionUnknown:
+		tainted(corev1.TaintNodeUnreachable, corev1.TaintEffectNoSchedule)(m.node)
+	}
+}
+
+func (m *machine) readiness() corev1.ConditionStatus { return m.node.Status.Conditions[0].Status }
+
+// release changes the template. The host makes one plan before it sees the revision.
+func (w *fleetWorld) release(release steertest.Release) {
+	w.note("release %s", release)
+	ds := w.DaemonSet
+	w.wanted, ds.Spec.Template.Spec.Containers = release, release.Spec().Containers
+	ds.Generation++
+	ds.Status.ObservedGeneration = ds.Generation
+	for _, m := range w.machines {
+		m.isReplaced = false
+	}
+	w.decide()
+	for _, known := range w.Revisions {
+		if known.Name == "agent-"+string(release) {
+			known.Revision = ds.Generation
+			return
+		}
+	}
+	created := revision(string(release), ds.Generation)
+	created.CreationTimestamp.Time = w.Now
+	created.Data.Raw, _ = revisions.Data(&ds.Spec.Template)
+	w.Revisions = append(w.Revisions, created)
+}
+
+func (w *fleetWorld) newPod(node string, release steertest.Release, at time.Time) *corev1.Pod {
+	w.serial++
+	p := pod(node, named(fmt.Sprint(release, "-", w.serial)), of(string(release)))
+	p.CreationTimestamp.Time, p.Spec.Containers = at, release.Spec().Containers
+	p.Status = corev1.PodStatus{Phase: corev1.PodPending}
+	return p
+}
+
+func releaseOf(p *corev1.Pod) steertest.Release { return steertest.Release(p.Spec.Containers[0].Image) }
+
+func (w *fleetWorld) change(m *machine, change func(*corev1.Pod, time.Time) *corev1.Pod) {
+	if m.pod != nil && m.pod.DeletionTimestamp == nil {
+		m.pod, m.changesAt = change(m.pod, w.Now), w.Now
+	}
+}
+
+func (w *fleetWorld) failProbes(fail bool, machines ...*machine) {
+	for _, m := range machines {
+		if m.pod != nil {
+			w.kubelet.Unready[m.pod.UID], m.changesAt = fail, w.Now
+		}
+	}
+}
+
+// sync does the work of Kubernetes on one node, and returns when there is more.
+func (w *fleetWorld) sync(m *machine) time.Time {
+	if m.pod == nil && daemonset.ShouldRun(w.DaemonSet, m.node).ShouldRun {
+		m.pod, m.changesAt = w.newPod(m.node.Name, w.wanted, w.Now), w.Now
+	}
+	if m.pod == nil || m.readiness() == corev1.ConditionUnknown {
+		return time.Time{}
+	}
+	if m.changesAt.IsZero() || m.changesAt.After(w.Now) {
+		return m.changesAt
+	}
+	if m.pod, m.changesAt = w.kubelet.Sync(m.pod, w.Now); m.pod == nil {
+		if w.needsPod {
+			m.setReady(corev1.ConditionFalse, w.Now)
+		}
+		return w.Now.Add(time.Second)
+	}
+	if releaseOf(m.pod) == killsNode && podstate.StillRuns(m.pod) && !podstate.IsReady(m.pod) {
+		m.setReady(corev1.ConditionUnknown, w.Now)
+	}
+	return m.changesAt
+}
+
+// input returns what the host sees.
+func (w *fleetWorld) input() daemonset.Fleet {
+	fleet, facts := w.Fleet, map[string]daemonset.NodeFacts{}
+	for _, m := range w.machines {
+		if !w.Now.Before(w.staleUntil) {
+			m.cached = m.pod
+		}
+		if m.cached != nil {
+			fleet.Pods = append(fleet.Pods, m.cached)
+		}
+		fleet.Nodes, facts[m.node.Name] = append(fleet.Nodes, m.node), m.NodeFacts
+	}
+	fleet.Facts = func(n *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts { return facts[n.Name] }
+	return fleet
+}
+
+// decide makes a plan, checks it, and returns the nodes whose pods it deletes.
+func (w *fleetWorld) decide() (chosen []*machine) {
+	fleet := w.input()
+	if slices.ContainsFunc(fleet.Pods, func(p *corev1.Pod) bool { return w.deleted[p.UID] && p.DeletionTimestamp == nil }) {
+		w.plan.Wake = time.Time{}
+		return nil
+	}
+	var err error
+	if w.plan, err = w.steer(fleet); err != nil {
+		panic(err)
+	}
+	for _, action := range w.plan.Actions {
+		if deletion, isDeletion := action.(plan.Delete); isDeletion {
+			hasPod := func(m *machine) bool { return m.cached != nil && m.cached.UID == deletion.Object.UID }
+			chosen = append(chosen, w.machines[slices.IndexFunc(w.machines, hasPod)])
+		}
+	}
+	w.checkPlan(chosen)
+	return chosen
+}
+
+func (w *fleetWorld) runFor(duration time.Duration) {
+	w.runUntil(duration, func() bool { return false })
+}
+
+// runUntil plans only when an object has changed, and at the time Wake.
+func (w *fleetWorld) runUntil(limit time.Duration, isReached func() bool) bool {
+	for end := w.Now.Add(limit); w.Now.Before(end); {
+		next := end
+		for _, m := range w.machines {
+			next = plan.Earliest(next, w.sync(m))
+		}
+		for _, m := range w.decide() {
+			if m.pod == m.cached { // the precondition
+				w.note("steering deletes %s on %s", m.pod.Name, m.node.Name)
+				w.change(m, steertest.Delete)
+				m.isReplaced, w.deleted[m.pod.UID], next = true, true, w.Now
+			}
+		}
+		if w.staleUntil.After(w.Now) {
+			next = plan.Earliest(next, w.staleUntil)
+		} else if isReached() {
+			return true
+		}
+		w.Now = podstate.Latest(w.Now.Add(time.Second), plan.Earliest(next, w.plan.Wake))
+	}
+	return false
+}
+
+func (w *fleetWorld) count(test func(*machine) bool) (count int) {
+	for _, m := range w.machines {
+		if test(m) {
+			count++
+		}
+	}
+	return count
+}
+
+func (w *fleetWorld) waitsFor(blockers ...plan.Blocker) bool {
+	return slices.ContainsFunc(w.plan.Actions, func(action plan.Action) bool {
+		wait, isWait := action.(plan.Wait)
+		return isWait && slices.Contains(blockers, wait.For)
+	})
+}
