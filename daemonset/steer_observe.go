@@ -98,7 +98,7 @@ func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision)
 
 // assess counts a node toward the bounds.
 func (s *steering) assess(n *steeredNode, witnesses []*daemonNode) {
-	_, isNotReady := n.downSince()
+	since, isNotReady := n.downSince()
 	if n.pod != nil && !isNotReady && !n.OutOfService {
 		// An outdated pod between two crashes works. If all old pods crash now and then, their fix
 		// would never begin otherwise.
@@ -110,7 +110,10 @@ func (s *steering) assess(n *steeredNode, witnesses []*daemonNode) {
 		return
 	}
 	isReplacing := s.isReplacing(n)
-	isSuspect := func(p daemonPod) bool { return !pods.NeverRan(p.Pod) && !p.isKnownToWork(witnesses) }
+	isSuspect := func(p daemonPod) bool { // an earlier update may have broken the node with this pod
+		foundNodeDead := !n.getsNewPod && p.CreationTimestamp.After(since)
+		return !foundNodeDead && !p.isKnownToWork(witnesses)
+	}
 	n.isIgnored = s.IgnoreDownNodes && isNotReady && !isReplacing && !slices.ContainsFunc(n.pods, isSuspect)
 	if n.isIgnored || n.isJoining {
 		return

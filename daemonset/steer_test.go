@@ -104,6 +104,18 @@ func TestSteerCountsNodesThatAnEarlierTemplateKilled(t *testing.T) {
 	}
 }
 
+func TestSteerRepairsTheNodeThatLostItsNetworkFirst(t *testing.T) {
+	w := newFleetWorld(4, firstRelease, daemonset.Steer, toleratingAll)
+	w.IgnoreDownNodes, w.needsPod = true, true
+	for _, release := range []steertest.Release{steertest.CannotStart, steertest.NeverReady} {
+		w.release(release)
+		w.runFor(time.Minute)
+	}
+	if working := w.count(w.works); working != 3 {
+		t.Errorf("%d nodes work, want 3, after %v", working, w.log)
+	}
+}
+
 // The times are simulated. The nodes join one by one, so the pods are in all phases of their loops.
 func TestSteerRepairTime(t *testing.T) {
 	repair := func(steer steerFunc) time.Duration {
