@@ -65,7 +65,7 @@ func WithPolicies(name string, data []byte, kinds ...Kind) ([]Kind, error) {
 
 // unquotedNegation finds a selector such as !approved. YAML reads it as the tag of an empty value,
 // which would select no pod.
-var unquotedNegation = regexp.MustCompile(`(?m)^[^#\n]*\b(hold|updateLast|keep)["']?\s*:\s+(#.*\s+)*![^!]`)
+var unquotedNegation = regexp.MustCompile(`(?m)^[^#\n]*\b(hold|holdNodes|updateLast|keep)["']?\s*:\s+(#.*\s+)*![^!]`)
 
 // policyFields reads the only document of a file.
 func policyFields(name string, data []byte) (fields map[string]json.RawMessage, err error) {

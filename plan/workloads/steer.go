@@ -40,6 +40,8 @@ import (
 //     StatefulSet is missing.
 //
 // The annotations of all members must have the same values, except for paused.
+//
+// A DaemonSet can have the annotation, too. [SteeredFleet] lists its fields.
 const SteerAnnotation = "kubeplan.io/steer"
 
 // Steered returns the application to which a StatefulSet belongs by its [SteerAnnotation]. The
@@ -133,7 +135,7 @@ func steeringOf(set *appsv1.StatefulSet) (s steering, err error) {
 	case s.members != nil && !slices.Contains(s.members, set.Name):
 		return s, fmt.Errorf("%s: members: add %s itself to the list", name, set.Name)
 	case set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType:
-		return s, fmt.Errorf("%s: Kubernetes replaces the pods itself: set spec.updateStrategy.type to OnDelete", name)
+		return s, fmt.Errorf("%s: %s", name, needsOnDelete)
 	}
 	return s, nil
 }

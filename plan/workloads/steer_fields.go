@@ -18,6 +18,8 @@ import (
 // steerAnnotationName begins the errors about the annotation.
 const steerAnnotationName = "annotation " + SteerAnnotation
 
+const needsOnDelete = "Kubernetes replaces the pods itself: set spec.updateStrategy.type to OnDelete"
+
 // steerFields are the fields that a SteerAnnotation may have, by name. Each function stores a
 // value, or says how to correct it.
 type steerFields map[string]func(value json.RawMessage) error
