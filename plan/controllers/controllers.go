@@ -27,7 +27,7 @@ type Options struct {
 	// DryRun logs the plans and carries nothing out. Kubernetes' own controllers run the cluster
 	// meanwhile. DryRun also logs each planned action that these controllers do not take.
 	DryRun bool
-	// Steer runs no planner. It replaces the outdated pods of the StatefulSets that have
+	// Steer runs no planner. It replaces the outdated pods of StatefulSets and DaemonSets that have
 	// [workloads.SteerAnnotation], beside the controllers of Kubernetes. Kinds and PolicyFile must
 	// be empty, and there is one worker.
 	Steer bool

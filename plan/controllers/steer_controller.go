@@ -24,7 +24,7 @@ import (
 // steerName names the controller, and the source of its events.
 const steerName = "kubeplan-steer"
 
-// addSteering adds the controller for the StatefulSets that have workloads.SteerAnnotation.
+// addSteering adds the controllers for the workloads that have workloads.SteerAnnotation.
 func addSteering(mgr ctrl.Manager, options Options) error {
 	if len(options.Kinds) > 0 || options.PolicyFile != "" {
 		return errors.New("steering runs no other controller and reads no policy file: remove the kinds and the policy, " +
@@ -35,6 +35,9 @@ func addSteering(mgr ctrl.Manager, options Options) error {
 		return err
 	}
 	if err := checkSteeringPermissions(clients, options.DryRun); err != nil {
+		return err
+	}
+	if err := addFleetSteering(mgr, clients, options.DryRun); err != nil {
 		return err
 	}
 	s := &steerer{clients: mgr, dryRun: options.DryRun}

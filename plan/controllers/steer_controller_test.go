@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/go-logr/logr/funcr"
 	appsv1 "k8s.io/api/apps/v1"
@@ -25,18 +26,17 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan/controllers"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
-	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // TestSteerBesideKubernetes runs the program with the permissions of its manifest, beside the
-// StatefulSet controller of Kubernetes.
+// controllers of Kubernetes.
 func TestSteerBesideKubernetes(t *testing.T) {
 	t.Parallel()
 	program := buildProgram(t)
 	c := testenv.Start(t)
-	c.AddNodes(3, map[string]components.Behavior{"slow:2": images["slow:2"], "bad:2": {NeverReady: true}})
-	c.RunKubernetes("statefulset-controller", "disruption-controller")
+	c.AddNodes(3, daemonImages)
+	c.RunKubernetes("statefulset-controller", "daemonset-controller", "disruption-controller")
 	user := c.User("system:serviceaccount:kubeplan:kubeplan-steer")
 
 	err := controllers.AddToManager(emptyManager(t, user.Config()), controllers.Options{Steer: true})
@@ -116,6 +116,21 @@ func TestSteerBesideKubernetes(t *testing.T) {
 		updated(t, c, vault, "slow:2")
 		history.expect(t, 1, "vault-1 vault-1 vault-0 vault-2")
 		awaitEvent(t, c, "vault", "SteeredDelete", "delete Pod vault-2")
+	})
+
+	t.Run("a DaemonSet with a bad template, and then with held nodes", func(t *testing.T) {
+		s := newFleetScene(t, c, 3, "agent", "{maxUnavailable: 2}")
+		if broken, replaced := s.badRelease(time.Second / 2); broken != 2 || replaced != 0 {
+			t.Errorf("the release has broken %d nodes, and the rollback has replaced %d good pods", broken, replaced)
+		}
+		patch(t, c, s.ds, `{"metadata":{"annotations":{"kubeplan.io/steer":"{holdNodes: '!canary'}"}}}`)
+		patch(t, c, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node2"}}, `{"metadata":{"labels":{"canary":""}}}`)
+		setImage(t, c, s.ds, "slow:2")
+		s.await(1, serves("slow:2"))
+		awaitEvent(t, c, "agent", "PodHeld", "!canary")
+		if held := s.count(serves("server:1")); held != 2 {
+			t.Errorf("%d pods are held, want 2", held)
+		}
 	})
 
 	t.Run("annotations that are wrong, and a hold", func(t *testing.T) {

@@ -1,6 +1,6 @@
 # Runs "kubeplan-controllers --steer" in any cluster, beside kube-controller-manager. It replaces
-# the outdated pods of each StatefulSet that has the annotation kubeplan.io/steer, and changes
-# nothing else. To see what it would do, add --dry-run to args.
+# the outdated pods of each StatefulSet and DaemonSet that has the annotation kubeplan.io/steer,
+# and changes nothing else. To see what it would do, add --dry-run to args.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -50,6 +50,12 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch, delete]
+- apiGroups: [apps] # only for DaemonSets
+  resources: [daemonsets, controllerrevisions]
+  verbs: [get, list, watch]
+- apiGroups: [""] # only for DaemonSets
+  resources: [nodes]
+  verbs: [get, list, watch]
 - apiGroups: [""] # only for annotations with evict: true
   resources: [pods/eviction]
   verbs: [create]

@@ -10,7 +10,7 @@
 // fails. The program exits with status 1 if no kind is left.
 //
 // With --steer, this program replaces no controller, and works on any cluster. It only deletes the
-// outdated pods of the StatefulSets that have the annotation kubeplan.io/steer: see
+// outdated pods of the StatefulSets and DaemonSets that have the annotation kubeplan.io/steer: see
 // docs/steering.md.
 //
 // If kube-controller-manager has a flag for a setting, this program uses the same flag name.
@@ -51,7 +51,7 @@ func run() error {
 	var (
 		kinds     = flag.String("kinds", "", "The kinds to run, such as \"deployments,rs,sts\". Empty means all six workload kinds.")
 		policy    = flag.String("policy", "", "A YAML or JSON file with policies. \"kubeplan preview --policy\" reads the same format.")
-		steer     = flag.Bool("steer", false, "Run beside kube-controller-manager, and only replace the pods of StatefulSets that have the annotation kubeplan.io/steer. The Lease is then named "+steerLease+" by default.")
+		steer     = flag.Bool("steer", false, "Run beside kube-controller-manager, and only replace the pods of StatefulSets and DaemonSets that have the annotation kubeplan.io/steer. The Lease is then named "+steerLease+" by default.")
 		dryRun    = flag.Bool("dry-run", false, "Change nothing. Log each planned action, and each action that the running controllers do not take.")
 		syncs     = flag.Int("concurrent-syncs", 5, "How many workloads of a kind are planned at the same time.")
 		qps       = flag.Float64("kube-api-qps", -1, "The maximum number of requests per second to the API server. A negative value disables client-side rate limiting.")

@@ -14,15 +14,24 @@ import (
 // would keep each other from running.
 const steerLease = "kubeplan-steer"
 
-// steerCache keeps only the pods of StatefulSets, which are few in most clusters. The StatefulSets
-// keep their managedFields, because statefulset.Steer reads them.
+// steerCache keeps only the pods of StatefulSets and DaemonSets. These workloads keep their
+// managedFields, because the planners read them.
 func steerCache() cache.Options {
-	ofStatefulSets, _ := labels.Parse(appsv1.StatefulSetPodNameLabel) // it is a valid key
+	hasRevision, _ := labels.Parse(appsv1.ControllerRevisionHashLabelKey) // it is a valid key
 	return cache.Options{
 		ByObject: map[client.Object]cache.ByObject{
-			&corev1.Pod{}: {Label: ofStatefulSets, Transform: cache.TransformStripManagedFields()},
+			&corev1.Pod{}:  {Label: hasRevision, Transform: cache.TransformStripManagedFields()},
+			&corev1.Node{}: {Transform: trimNode},
 		},
 	}
+}
+
+// trimNode saves the memory of the two largest fields of a node.
+func trimNode(cached any) (any, error) {
+	if node, isNode := cached.(*corev1.Node); isNode {
+		node.ManagedFields, node.Status.Images = nil, nil
+	}
+	return cached, nil
 }
 
 // isSet reports whether the command line has a flag.

@@ -1,0 +1,99 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// staleFleet is a host whose cache stands still. The nodes a and b each have a pod of their name.
+type staleFleet struct {
+	*fleetSteerer
+	cached daemonset.Fleet
+	live   client.Client
+	lists  int
+	answer error // to a deletion, which happens all the same
+}
+
+func newStaleFleet() *staleFleet {
+	ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "agent"}}
+	ds.Spec.Selector = &metav1.LabelSelector{}
+	f := &staleFleet{cached: daemonset.Fleet{DaemonSet: ds}}
+	store := fake.NewClientBuilder().WithObjects(ds)
+	for _, name := range []string{"a", "b"} {
+		meta := metav1.ObjectMeta{Name: name, UID: types.UID(name), ResourceVersion: "1"}
+		node, pod := &corev1.Node{ObjectMeta: meta}, &corev1.Pod{ObjectMeta: meta}
+		pod.Namespace, pod.Spec.NodeName = ds.Namespace, name
+		f.cached.Nodes, f.cached.Pods = append(f.cached.Nodes, node), append(f.cached.Pods, pod)
+		store.WithObjects(node, pod)
+	}
+	f.live = store.WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			f.lists++
+			defer list.SetResourceVersion("2")
+			return c.List(ctx, list, options...)
+		},
+		Delete: func(ctx context.Context, c client.WithWatch, obj client.Object, options ...client.DeleteOption) error {
+			return errors.Join(c.Delete(ctx, obj, options...), f.answer)
+		},
+	}).Build()
+	f.restart()
+	return f
+}
+
+func (f *staleFleet) restart() {
+	f.fleetSteerer = &fleetSteerer{
+		clients: clients{cached: f.live, live: f.live},
+		known:   map[client.ObjectKey]*knownDeletions{},
+	}
+}
+
+// deletes carries out a plan that deletes one pod, and reports whether the pod is gone.
+func (f *staleFleet) deletes(pod int) bool {
+	ctx, target := context.Background(), f.cached.Pods[pod]
+	_, _ = f.carryOut(ctx, f.cached, plan.Result{Actions: []plan.Action{plan.Delete{Object: plan.RefTo(target)}}})
+	return f.live.Get(ctx, client.ObjectKeyFromObject(target), &corev1.Pod{}) != nil
+}
+
+func TestSteerDaemonSetTrustsNoStaleCache(t *testing.T) {
+	for lacks, happen := range map[string]func(*staleFleet){
+		"its own deletion": func(f *staleFleet) { f.deletes(0) },
+		"a deletion of the last process": func(f *staleFleet) {
+			f.deletes(0)
+			f.restart()
+		},
+		"a deletion that has timed out": func(f *staleFleet) {
+			f.answer = context.DeadlineExceeded
+			f.deletes(0)
+		},
+		"a new template":          func(f *staleFleet) { f.cached.DaemonSet.Generation-- },
+		"a changed annotation":    func(f *staleFleet) { f.cached.DaemonSet.Annotations = map[string]string{"a": "b"} },
+		"the end of a node label": func(f *staleFleet) { f.cached.Nodes[1].Labels = map[string]string{"drained": ""} },
+	} {
+		f := newStaleFleet()
+		if happen(f); f.deletes(1) {
+			t.Errorf("the host deletes a pod although its cache lacks %s", lacks)
+		}
+	}
+}
+
+func TestSteerDaemonSetListsPodsOnce(t *testing.T) {
+	f := newStaleFleet()
+	for i, pod := range f.cached.Pods {
+		if !f.deletes(i) || f.lists != 1 {
+			t.Fatalf("pod %s is not deleted, or it took %d lists", pod.Name, f.lists)
+		}
+		pod.DeletionTimestamp = &metav1.Time{}
+	}
+}
