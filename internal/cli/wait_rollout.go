@@ -9,7 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/cli/grace"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
@@ -121,7 +120,8 @@ func (r *awaitedRollout) statusLine() string {
 		return "was deleted"
 	}
 	status, _ := progress.Of(r.object)
-	sts, isStatefulSet := r.object.(*appsv1.StatefulSet)
+	workload := objects.WorkloadOf(r.object)
+	_, isAnnotated := r.object.GetAnnotations()[workloads.SteerAnnotation]
 	switch {
 	case hasFailed(r.object):
 		return status.Err.Error()
@@ -129,8 +129,8 @@ func (r *awaitedRollout) statusLine() string {
 		return "complete"
 	case r.object.GetDeletionTimestamp() != nil:
 		return "is being deleted"
-	case status.Err != nil && isStatefulSet && metav1.HasAnnotation(sts.ObjectMeta, workloads.SteerAnnotation):
-		return fmt.Sprintf("is steered, and has %d updated pods of %d", sts.Status.UpdatedReplicas, objects.Replicas(sts))
+	case status.Err != nil && workload.IsOnDelete && isAnnotated:
+		return fmt.Sprintf("is steered, and has %d updated pods of %d", workload.Updated, workload.Desired)
 	case status.Err != nil:
 		return "the update strategy is OnDelete"
 	case status.Done:

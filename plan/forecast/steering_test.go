@@ -52,3 +52,18 @@ func TestSteeredStatefulSet(t *testing.T) {
 		},
 	})
 }
+
+func TestSteeredDaemonSet(t *testing.T) {
+	set := func(annotation, pod string) string { return steered("DaemonSet", annotation, "", pod) }
+	const note = "note OnDelete DaemonSet web"
+	plain := set("{maxUnavailable: 10%, ignoreDownNodes: true}", "")
+	expect(t, "helm", []expectation{
+		{name: "an update", base: plain, change: next(plain), findings: note, says: "--steer", never: "you delete"},
+		{
+			name: "the new pod is refused", base: baseline + plain, change: baseline + set("{}", "hostPID: true,"),
+			findings: "failure PodSecurityViolated DaemonSet web, " + note,
+		},
+		{name: "paused", base: plain, change: next(set("{paused: true}", "")), findings: note, says: "does not start"},
+		{name: "invalid", base: plain, change: next(set("{hold: a}", "")), findings: note, says: `unknown field "hold"`},
+	})
+}

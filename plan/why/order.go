@@ -62,6 +62,7 @@ var (
 		controllers.WhyPodsRefused,
 		controllers.WhyPodsAreReplaced,
 		controllers.ExplainSteering,
+		forWorkloadKind(controllers.ExplainFleetSteering),
 		controllers.WhyRunsKeepFailing,
 		controllers.WhyPodsFail,
 		controllers.WhyPersonNeeded,
@@ -77,6 +78,7 @@ var (
 	// notes name what is wrong in the settings of a workload that is rolled out.
 	notes = inOrder("notes",
 		forWorkloadKind(controllers.WhyNotSteered),
+		forWorkloadKind(controllers.WhyFleetNotSteered),
 		forWorkloadKind(controllers.WhyNoPods),
 		forWorkloadKind(controllers.WhyAddressIsWrong),
 		forWorkloadKind(controllers.WhyServiceFails),

@@ -64,6 +64,21 @@ func TestSteeredStatefulSet(t *testing.T) {
 	}
 }
 
+func TestSteeredDaemonSet(t *testing.T) {
+	for name, c := range map[string]steeredUpdate{
+		"finished":      {release: "web:1", says: "^Done"},
+		"paused":        {annotation: "{paused: true}", release: "web:2", says: "^Stuck: the update is paused"},
+		"invalid":       {annotation: "{hold: a}", release: "web:2", says: `^Stuck.*unknown field "hold"`},
+		"invalid, idle": {annotation: "{hold: a}", release: "web:1", says: `unknown field "hold"`},
+		"held":          {annotation: "{holdNodes: '!canary'}", release: "web:2", says: "is held.*get node .* --show-labels"},
+		"a bad release": {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*rollout undo"},
+		"a rollback":    {release: "unready", rollback: true, says: "^On its way.*should replace pod"},
+		"nobody steers": {release: "web:2", idle: time.Hour, says: "^Stuck.*may not be running"},
+	} {
+		t.Run(name, func(t *testing.T) { c.check(t, "DaemonSet") })
+	}
+}
+
 func (c steeredUpdate) check(t *testing.T, kind string) {
 	must := func(_ any, err error) {
 		if err != nil {

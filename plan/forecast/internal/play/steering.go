@@ -5,12 +5,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/statefulset"
 )
 
 // Steering says how "kubeplan-controllers --steer" updates a workload. Only the running application
@@ -21,7 +23,8 @@ type Steering struct {
 	// HasPeers says that other StatefulSets take turns with this one. The forecast plays each alone.
 	HasPeers bool
 
-	maxUnavailable intstr.IntOrString
+	maxUnavailable   intstr.IntOrString
+	ignoresDownNodes bool
 }
 
 // SteeringOf returns nil unless a workload is steered. Sets are the StatefulSets around it.
@@ -32,14 +35,20 @@ func SteeringOf(workload plan.Object, sets []*appsv1.StatefulSet) *Steering {
 	if _, isAnnotated := workload.GetAnnotations()[workloads.SteerAnnotation]; !isAnnotated {
 		return nil
 	}
-	set, isSet := workload.(*appsv1.StatefulSet)
-	if !isSet {
-		return nil
+	s := &Steering{}
+	var err error
+	switch workload := workload.(type) {
+	case *appsv1.StatefulSet:
+		var app statefulset.Application
+		app, err = workloads.Steered(workload, sets)
+		s.Obstacle, s.HasPeers, s.maxUnavailable = app.Pause, len(app.StatefulSets) > 1, intstr.FromInt(app.MaxUnavailable)
+	case *appsv1.DaemonSet:
+		var fleet daemonset.Fleet
+		fleet, err = workloads.SteeredFleet(workload)
+		s.Obstacle, s.maxUnavailable, s.ignoresDownNodes = fleet.Pause, fleet.MaxUnavailable, fleet.IgnoreDownNodes
 	}
-	app, err := workloads.Steered(set, sets)
-	s := &Steering{Obstacle: app.Pause, HasPeers: len(app.StatefulSets) > 1, maxUnavailable: intstr.FromInt(max(1, app.MaxUnavailable))}
 	if err != nil {
-		s.Obstacle = err.Error()
+		s.Obstacle, s.maxUnavailable = err.Error(), intstr.FromInt32(1)
 	}
 	return s
 }
@@ -50,12 +59,21 @@ func (s *Steering) AsRollingUpdate(workload plan.Object) plan.Object {
 		return workload
 	}
 	workload = generic.DeepCopy(workload)
-	if set, isSet := workload.(*appsv1.StatefulSet); isSet {
+	switch set := workload.(type) {
+	case *appsv1.StatefulSet:
 		set.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{
 			Type:          appsv1.RollingUpdateStatefulSetStrategyType,
 			RollingUpdate: &appsv1.RollingUpdateStatefulSetStrategy{MaxUnavailable: &s.maxUnavailable},
 		}
 		metav1.SetMetaDataAnnotation(&set.ObjectMeta, workloads.PolicyAnnotation, "{replaceBrokenPods: true}")
+	case *appsv1.DaemonSet:
+		set.Spec.UpdateStrategy = appsv1.DaemonSetUpdateStrategy{
+			Type:          appsv1.RollingUpdateDaemonSetStrategyType,
+			RollingUpdate: &appsv1.RollingUpdateDaemonSet{MaxUnavailable: &s.maxUnavailable, MaxSurge: new(intstr.FromInt32(0))},
+		}
+		if s.ignoresDownNodes {
+			metav1.SetMetaDataAnnotation(&set.ObjectMeta, workloads.PolicyAnnotation, "{ignoreDownNodes: true}")
+		}
 	}
 	return workload
 }

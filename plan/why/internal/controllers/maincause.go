@@ -120,7 +120,7 @@ func waitsAgain(p subject.Pod) bool {
 // usesUpBudget says that a DaemonSet updates no other pod because of one on a dead node.
 func usesUpBudget(workload plan.Object, found *finding.Finding) {
 	ds, ok := workload.(*appsv1.DaemonSet)
-	if !ok || found.Object.Kind != "Node" || isUpdated(ds) || subject.IsOnDelete(ds) {
+	if !ok || found.Object.Kind != "Node" || isUpdated(ds) || objects.WorkloadOf(ds).IsOnDelete {
 		return
 	}
 	found.Add("the pod on that node counts against maxUnavailable")

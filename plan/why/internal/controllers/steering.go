@@ -29,9 +29,12 @@ import (
 // isSteeredDeletion reports whether the planner asks a person to delete a pod that
 // "kubeplan-controllers --steer" replaces. A scale-down is not its job.
 func isSteeredDeletion(cluster *subject.Cluster, workload plan.Object, wait plan.Wait) bool {
-	sts, isStatefulSet := workload.(*appsv1.StatefulSet)
-	if !isStatefulSet || !subject.IsSteered(sts) || wait.Delete.Kind != "Pod" {
+	if !subject.IsSteered(workload) || wait.Delete.Kind != "Pod" {
 		return false
+	}
+	sts, isStatefulSet := workload.(*appsv1.StatefulSet)
+	if !isStatefulSet {
+		return true
 	}
 	pod := cluster.Get(wait.Delete)
 	return pod == nil || objects.ControllerOf(pod) == sts.UID && isInRange(sts, pod.GetName())
@@ -203,6 +206,8 @@ func (s steering) explainWait(wait plan.Wait) *finding.Finding {
 		With("this replaces the pod now. Run it only if the application can spare the pod")
 	left := words.Duration(wait.Until.Sub(s.cluster.Now()))
 	switch {
+	case wait.For == plan.WaitPodHeld && plan.KindOf(s.workload).Kind == "DaemonSet":
+		return whyNodeHeld(s.cluster.Get(wait.Object).(*corev1.Pod), wait.Reason)
 	case wait.For == plan.WaitPodHeld:
 		return whyHeld(s.cluster.Get(wait.Object), wait.Reason)
 	case wait.For == plan.WaitPaused:
@@ -233,7 +238,7 @@ func (s steering) explainWait(wait plan.Wait) *finding.Finding {
 // whyNotDeletedYet is for a pod whose turn has come. The controller acts within seconds, so it is
 // probably down if nothing has changed for minutes.
 func (s steering) whyNotDeletedYet(pod *corev1.Pod) *finding.Finding {
-	idle := s.cluster.Since(s.lastChange())
+	idle := s.cluster.Since(pods.Latest(s.lastChange(), s.lastEditOfNode(pod)))
 	// A timer may have expired just now, although nothing has changed for long.
 	wasDue := subject.NextStep(s.planAt(s.cluster.Now().Add(-subject.Late)).Actions) != nil
 	found := &finding.Finding{

@@ -36,15 +36,14 @@ func IsOfRevision(pod *corev1.Pod, revision workloads.Revision) bool {
 }
 
 // IsSteered reports whether "kubeplan-controllers --steer" replaces the outdated pods.
-func IsSteered(sts *appsv1.StatefulSet) bool {
-	_, isAnnotated := sts.Annotations[workloads.SteerAnnotation]
-	return isAnnotated && objects.WorkloadOf(sts).IsOnDelete
+func IsSteered(workload plan.Object) bool {
+	_, isAnnotated := workload.GetAnnotations()[workloads.SteerAnnotation]
+	return isAnnotated && objects.WorkloadOf(workload).IsOnDelete
 }
 
 // IsOnDelete reports whether a person has to delete the outdated pods of a workload.
 func IsOnDelete(workload plan.Object) bool {
-	sts, isStatefulSet := workload.(*appsv1.StatefulSet)
-	return objects.WorkloadOf(workload).IsOnDelete && !(isStatefulSet && IsSteered(sts))
+	return objects.WorkloadOf(workload).IsOnDelete && !IsSteered(workload)
 }
 
 // Template returns the pod template from which the pod was made, nil if it is unknown. The template
