@@ -62,7 +62,6 @@ var (
 		controllers.WhyPodsRefused,
 		controllers.WhyPodsAreReplaced,
 		controllers.ExplainSteering,
-		forWorkloadKind(controllers.ExplainFleetSteering),
 		controllers.WhyRunsKeepFailing,
 		controllers.WhyPodsFail,
 		controllers.WhyPersonNeeded,
@@ -77,8 +76,7 @@ var (
 
 	// notes name what is wrong in the settings of a workload that is rolled out.
 	notes = inOrder("notes",
-		forWorkloadKind(controllers.WhyNotSteered),
-		forWorkloadKind(controllers.WhyFleetNotSteered),
+		controllers.WhyNotSteered,
 		forWorkloadKind(controllers.WhyNoPods),
 		forWorkloadKind(controllers.WhyAddressIsWrong),
 		forWorkloadKind(controllers.WhyServiceFails),

@@ -45,8 +45,19 @@ func isInRange(sts *appsv1.StatefulSet, pod string) bool {
 	return index >= 0 && index < objects.Replicas(sts)
 }
 
-// WhyNotSteered says that the annotation of a steered StatefulSet, or one of its group, is invalid.
-func WhyNotSteered(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
+// WhyNotSteered says that the annotation of a steered workload is invalid.
+func WhyNotSteered(w Workload) *finding.Finding {
+	switch workload := w.Object.(type) {
+	case *appsv1.StatefulSet:
+		return whySetNotSteered(w.Cluster, workload)
+	case *appsv1.DaemonSet:
+		return whyFleetNotSteered(workload)
+	}
+	return nil
+}
+
+// whySetNotSteered says that the annotation of a steered StatefulSet, or one of its group, is invalid.
+func whySetNotSteered(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
 	_, err := workloads.Steered(sts, objects.List[*appsv1.StatefulSet](cluster, sts.Namespace))
 	if err == nil || whyMemberIsUnknown(cluster, sts) != nil {
 		return nil
@@ -75,8 +86,11 @@ func whyMemberIsUnknown(cluster *subject.Cluster, sts *appsv1.StatefulSet) *find
 	return nil
 }
 
-// ExplainSteering says what the update of a steered StatefulSet waits for.
+// ExplainSteering says what the update of a steered workload waits for.
 func ExplainSteering(w Workload) *finding.Finding {
+	if ds, isDaemonSet := w.Object.(*appsv1.DaemonSet); isDaemonSet {
+		return explainFleetSteering(w.Cluster, ds)
+	}
 	sts, isStatefulSet := w.Object.(*appsv1.StatefulSet)
 	if !isStatefulSet || !subject.IsSteered(sts) {
 		return nil
@@ -90,7 +104,7 @@ func ExplainSteering(w Workload) *finding.Finding {
 	if len(outdated) == 0 {
 		return nil
 	}
-	found := cmp.Or(whyMemberIsUnknown(w.Cluster, sts), WhyNotSteered(w.Cluster, sts), steer(w.Cluster, sts))
+	found := cmp.Or(whyMemberIsUnknown(w.Cluster, sts), whySetNotSteered(w.Cluster, sts), steer(w.Cluster, sts))
 	if found != nil {
 		found.State = fmt.Sprintf("%d of %d pods are outdated", len(outdated), objects.Replicas(sts))
 	}

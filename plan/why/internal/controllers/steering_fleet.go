@@ -22,8 +22,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// WhyFleetNotSteered says that the annotation of a steered DaemonSet is invalid.
-func WhyFleetNotSteered(_ *subject.Cluster, ds *appsv1.DaemonSet) *finding.Finding {
+// whyFleetNotSteered says that the annotation of a steered DaemonSet is invalid.
+func whyFleetNotSteered(ds *appsv1.DaemonSet) *finding.Finding {
 	_, err := workloads.SteeredFleet(ds)
 	if err == nil {
 		return nil
@@ -35,8 +35,8 @@ func WhyFleetNotSteered(_ *subject.Cluster, ds *appsv1.DaemonSet) *finding.Findi
 	}
 }
 
-// ExplainFleetSteering says what the update of a steered DaemonSet waits for.
-func ExplainFleetSteering(cluster *subject.Cluster, ds *appsv1.DaemonSet) *finding.Finding {
+// explainFleetSteering says what the update of a steered DaemonSet waits for.
+func explainFleetSteering(cluster *subject.Cluster, ds *appsv1.DaemonSet) *finding.Finding {
 	if !subject.IsSteered(ds) {
 		return nil
 	}
@@ -57,7 +57,7 @@ func ExplainFleetSteering(cluster *subject.Cluster, ds *appsv1.DaemonSet) *findi
 	if len(outdated) == 0 {
 		return nil
 	}
-	fleet, _ := workloads.SteeredFleet(ds) // WhyFleetNotSteered has the error
+	fleet, _ := workloads.SteeredFleet(ds) // whyFleetNotSteered has the error
 	fleet.Pods, fleet.Nodes = all, objects.List[*corev1.Node](cluster, "")
 	fleet.Revisions = objects.List[*appsv1.ControllerRevision](cluster, ds.Namespace)
 	s.planAt = func(now time.Time) plan.Result {
@@ -65,7 +65,7 @@ func ExplainFleetSteering(cluster *subject.Cluster, ds *appsv1.DaemonSet) *findi
 		result, _ := daemonset.Steer(fleet) // WhyInvalid reports an error
 		return result
 	}
-	found := cmp.Or(WhyFleetNotSteered(cluster, ds), s.explain())
+	found := cmp.Or(whyFleetNotSteered(ds), s.explain())
 	if found != nil {
 		found.State = fmt.Sprintf("%d of %d pods are outdated", len(outdated), len(all))
 	}
