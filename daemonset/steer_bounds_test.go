@@ -24,8 +24,8 @@ func (w *fleetWorld) checkPlan(chosen []*machine) {
 			w.require("MaxUnavailable", down <= budget)
 		}
 		w.require("NoSpread", unfinished <= budget || isBroken(m.cached, w.Now) && w.count(w.isDone) > 0)
-		w.require("Hold", m.Hold == "" && w.Pause == "")
-		w.require("PodComesBack", w.acceptsPod(m))
+		w.require("Holds", m.Hold == "" && w.Pause == "")
+		w.require("ComesBack", w.acceptsPod(m))
 		w.require("OnlyOutdated", w.isOutdated(m))
 	}
 	if len(w.plan.Actions) == 0 {

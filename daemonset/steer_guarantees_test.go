@@ -68,7 +68,7 @@ func TestGuaranteeSteerNoSpread(t *testing.T) {
 // Steering deletes no pod on a held node, and no pod during a pause.
 //
 // Exception: Kubernetes itself deletes the pod if the new template no longer selects its node.
-func TestGuaranteeSteerHold(t *testing.T) {
+func TestGuaranteeSteerHolds(t *testing.T) {
 	checkSteering(t,
 		steerMutant{name: "ignores holds", steer: misreading(func(fleet *daemonset.Fleet) { fleet.Facts = nil })},
 		steerMutant{name: "ignores a pause", steer: misreading(func(fleet *daemonset.Fleet) { fleet.Pause = "" })})
@@ -79,7 +79,7 @@ func TestGuaranteeSteerHold(t *testing.T) {
 //
 // Exception: The node can fail or get the taint after it was read. Steering also cannot foresee that
 // the new pod is refused, or does not fit on the node.
-func TestGuaranteeSteerPodComesBack(t *testing.T) {
+func TestGuaranteeSteerComesBack(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:     "ignores taints",
 		steer:    seeingNodes(func(n *corev1.Node) { n.Spec.Taints = nil }),
