@@ -59,6 +59,8 @@ func (m *model) judgePodThatIsDown(o objects, chosen podSet, i int) {
 		return
 	}
 	m.require("NoSpread", m.fitsBudget(m.unfinished(o, i)|chosen), "too many replacements are unfinished")
+	dead := o.outdated() & o.where(func(j int, other modelPod) bool { return !other.runs() && !m.isStranded(o, j) })
+	m.require("NoSpread", !pod.hasRunLong || m.fitsBudget(dead|chosen), "a pod that runs goes before one that does not")
 	if pod.leads && !pod.isReady() {
 		followers := o.where(func(j int, other modelPod) bool {
 			return j != i && o.isOutdated(j) && other.runs() && !other.isReady() && !m.isStranded(o, j)

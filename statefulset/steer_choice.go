@@ -3,6 +3,7 @@ package statefulset
 import (
 	"maps"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -127,12 +128,41 @@ func (s steering) repair(pod member) repair {
 // leader is the last of these pods, and is replaced alone.
 func (s steering) roomFor(pod member) int {
 	switch {
+	case s.runOf(pod) > s.shortestRun:
+		return 0
 	case !s.facts[pod.Pod].Leader:
 		return s.room(s.zoneOf[pod.Pod], pod)
 	case s.hasFailingFollower || s.unfinished.countFor(pod) > 0:
 		return 0
 	}
 	return 1
+}
+
+// findShortestRun returns the shortest run among the outdated pods that fail. Pods that have run for
+// longer wait for that pod. It may be the unfinished replacement of an earlier template, and each
+// attempt at a fix would otherwise stop one more pod. A pod that has to wait for the others does
+// not count.
+func (s steering) findShortestRun() time.Duration {
+	shortest := s.brokenAfter
+	for _, z := range s.zones {
+		for _, pod := range z.outdated {
+			isDead := !pod.ready && !pods.StillRuns(pod.Pod)
+			if s.isFailingFollower(pod) || isDead && !z.isStranded(pod.member) {
+				shortest = min(shortest, s.runOf(pod.member))
+			}
+		}
+	}
+	return shortest
+}
+
+// runOf returns how long the default container has been running, up to brokenAfter. It is negative
+// if that container does not run.
+func (s steering) runOf(pod member) time.Duration {
+	since := pods.MainRunningSince(pod.Pod)
+	if since.IsZero() {
+		return -1
+	}
+	return min(max(0, s.now.Sub(since)), s.brokenAfter)
 }
 
 // isFailingFollower reports whether an outdated pod is replaced before a leader that is not ready.

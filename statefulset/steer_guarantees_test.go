@@ -56,6 +56,9 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // Exception: An updated pod that is older than the outdated pod does not count, such as the survivor
 // in a rollback. Nor does a missing pod that OrderedReady cannot create yet.
 //
+// Exception: If the template changes again, an unfinished replacement counts only until its default
+// container has run for brokenAfter, and only for pods whose default container has run for longer.
+//
 // Exception: Kubernetes uses the new template for each pod that it creates, also after an eviction.
 func TestGuaranteeSteerNoSpread(t *testing.T) {
 	takesUnreadyForDead := seeingContainers(func(c *corev1.ContainerStatus) { c.State.Running = nil })

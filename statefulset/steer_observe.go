@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 // steering is an Application with its defaults filled in and its pods classified.
@@ -24,6 +26,8 @@ type steering struct {
 	mayOwnClaims       map[*zone]bool
 	scalingDown        bool // a zone has surplus pods
 	hasFailingFollower bool // see isFailingFollower
+	// shortestRun is at most brokenAfter. See findShortestRun.
+	shortestRun time.Duration
 }
 
 // observeApplication classifies the pods of each StatefulSet, and asks for their facts.
@@ -48,6 +52,10 @@ func observeApplication(app Application) (steering, field.ErrorList) {
 		s.mayOwnClaims[z] = podsMayOwnClaims(z.set, z.found)
 		s.scalingDown = s.scalingDown || len(z.found.surplus) > 0
 		s.hasFailingFollower = s.hasFailingFollower || slices.ContainsFunc(z.outdated, s.isFailingFollower)
+	}
+	s.shortestRun = s.findShortestRun()
+	if s.shortestRun >= 0 {
+		s.wake = plan.Earliest(s.wake, s.ifAhead(s.now.Add(s.brokenAfter-s.shortestRun)))
 	}
 	return s, nil
 }

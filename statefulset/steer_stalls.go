@@ -157,7 +157,7 @@ func (s steering) askAbout(pod member) plan.Result {
 			advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: "+
 				"%s rollout undo statefulset/%s", kubectl, z.set.Name)
 		}
-	case !pod.held && !s.facts[pod.Pod].Leader && !z.isStranded(pod) && !s.mayOwnClaims[z] && s.room(z, pod) > 0:
+	case !pod.held && !s.facts[pod.Pod].Leader && !z.isStranded(pod) && !s.mayOwnClaims[z] && s.roomFor(pod) > 0:
 		advice = fmt.Sprintf("If that lasts, and the application can spare the pod, replace it: %s delete pod %s",
 			kubectl, pod.Name)
 		wait.Delete = wait.Object

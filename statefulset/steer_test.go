@@ -250,6 +250,9 @@ func TestSteer(t *testing.T) {
 		{"pods that still run are replaced one by one", "sss", 0, "a-2", "a-0"},
 		{"and zone by zone", "s s", 2, "a-0", ""},
 		{"and after those in which nothing runs", "Xs", 0, "a-0", ""},
+		{"a second fix waits for the pod that got the first", "ssv", 0, "wait", "a-0"},
+		{"also in another zone", "v s Z", 0, "wait", ""},
+		{"or between two crashes", "j s s", 0, "wait", ""},
 		{"their leader is last", "Zss", 3, "a-2 a-1", "a-0"},
 		{"a new pod may wait for a quorum", "ssq", 0, "a-1", "a-0"},
 		{"a rollback replaces pods that never ran", "vnv", 0, "a-2 a-0", "a-0"},
@@ -279,6 +282,15 @@ func TestSteer(t *testing.T) {
 			}
 			check(application(tt.pods), tt.ordered)
 		})
+	}
+}
+
+// The first fix of a sidecar has reached a-0, which still replays its log when the second fix comes.
+func TestSteerWaitsForThePodThatHasJustStarted(t *testing.T) {
+	app := application("xss", parallel)
+	runningFor(time.Minute)(app.Pods[0])
+	if result := steer(t, app); summary(result) != "wait" || !result.Wake.Equal(now.Add(9*time.Minute)) {
+		t.Errorf("got %v until %v, want to wait for 9 minutes", result.Actions, result.Wake)
 	}
 }
 

@@ -47,6 +47,18 @@ func RunningSince(pod *corev1.Pod) (since time.Time) {
 	return since
 }
 
+// MainRunningSince returns since when the default container has been running, which is usually the
+// first. It is zero if that container does not run.
+func MainRunningSince(pod *corev1.Pod) time.Time {
+	main := mainContainer(pod)
+	for _, c := range pod.Status.ContainerStatuses {
+		if c.State.Running != nil && (c.Name == main || main == "") {
+			return c.State.Running.StartedAt.Time
+		}
+	}
+	return time.Time{}
+}
+
 // DownSince returns since when a pod that is not ready has been down. A crashing container may be
 // ready for a moment after each restart, so that the Ready condition always looks recent. Therefore
 // the time in a crash loop counts, too.
