@@ -146,7 +146,9 @@ type PodFacts struct {
 //
 // Call Steer again when a StatefulSet or a pod has changed, and at the time Wake. Wake is at most
 // 10 seconds away while the plan waits for Facts or Veto. If the pods that are down have blocked
-// the update for BrokenAfter, a [plan.WaitPerson] names a pod, and a command that helps.
+// the update for BrokenAfter, a [plan.WaitPerson] names a pod, and a command that helps. For pods
+// that keep failing and recovering, that takes longer, and needs the metadata.managedFields of the
+// StatefulSets.
 //
 // The rules hold only if the input shows your earlier deletions, and a cache may be out of date.
 // So if a plan made from a cache deletes a pod or names a held pod, do not carry it out. Instead:

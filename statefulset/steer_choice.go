@@ -118,7 +118,8 @@ func (s steering) chooseDown(candidates []podToDelete) (chosen []podToDelete) {
 // repair says when an outdated pod that is down may be replaced.
 func (s steering) repair(pod member) repair {
 	z, facts := s.zoneOf[pod.Pod], s.facts[pod.Pod]
-	if z.isStranded(pod) || pod.ready && facts.Unknown { // an Unknown pod may be the leader
+	// An Unknown pod may be the leader. A ready pod that may own its claims waits for the other pods.
+	if z.isStranded(pod) || pod.ready && (facts.Unknown || s.mayOwnClaims[z]) {
 		return repair{}
 	}
 	return s.repairOf(z, pod, facts.Leader)

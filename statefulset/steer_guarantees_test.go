@@ -114,8 +114,12 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 // Exception: If Kubernetes does not write the status, the plan only waits for the controller. The
 // same holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields.
 //
-// Exception: While pods keep failing and recovering, a person is asked only about a new pod that has
-// been crashing or unable to start for brokenAfter, and not while that pod runs.
+// Exception: If pods keep restarting, or failing and recovering, it can take twice brokenAfter plus
+// ten minutes and minReadySeconds until a person is asked. Then nobody may be asked while a pod is
+// missing, held or to be restarted, or if the input lacks metadata.managedFields.
+//
+// Exception: Nobody is asked while Kubernetes creates a pod again and again, for example because the
+// kubelet rejects or evicts it. Alert on the gauge of --steer to notice that.
 //
 // Exception: Nobody is asked if all pods have the new template, even if they fail.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
@@ -125,7 +129,11 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // A good template reaches all pods without a person, also after a bad release has broken them all.
 //
 // Exception: An updated pod that is down, or a ready pod that is Behind or Unknown, has to recover
-// first.
+// first. A terminating pod has to disappear, which needs a person if its node is lost.
+//
+// Exception: A pod whose readiness comes and goes without a crash never counts as broken. If such
+// pods keep more than maxUnavailable pods down, or pods of two StatefulSets, a person has to delete
+// them.
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
 // with whenScaled: Delete each pod that is not ready.
@@ -153,6 +161,8 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 //
 // Exception: A leader that is not ready but still runs is deleted after brokenAfter, as the last of
 // such pods that Kubernetes would create again. A leader in which nothing runs is like any other pod.
+//
+// Exception: Several leaders are replaced in the usual order, after all other pods.
 //
 // Exception: A StatefulSet whose template has not been written yet counts as updated. Pause the
 // update while you write several StatefulSets.

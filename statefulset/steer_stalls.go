@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -53,10 +55,33 @@ func (s steering) waitForPerson() plan.Result {
 	if at.IsZero() {
 		cause, at = likeliestCause(down), s.stallsAt(s.lastStep())
 	}
-	if at.After(s.now) {
+	if at = plan.Earliest(at, s.deadline(down)); at.After(s.now) {
 		return plan.Result{Wake: at}
 	}
 	return s.askAbout(cause)
+}
+
+// deadline returns when the update has made no step for longer than all timers of a pod together.
+// A pod that keeps failing and recovering resets those timers, so they may never expire. The time is
+// zero if no object shows since when the update could have made a step.
+func (s steering) deadline(down []member) time.Time {
+	hasOwnTime := func(pod podToDelete) bool { return pod.held || s.facts[pod.Pod].Restart }
+	var minReady time.Duration
+	for _, z := range s.zones {
+		if lastWrite(z.set, "").IsZero() || slices.ContainsFunc(z.outdated, hasOwnTime) {
+			return time.Time{}
+		}
+		minReady = max(minReady, time.Duration(z.set.Spec.MinReadySeconds)*time.Second)
+	}
+	since := s.lastStep()
+	for _, pod := range down {
+		since = pods.Latest(since, pods.TrueSince(pod.Pod, corev1.DisruptionTarget))
+		if pod.DeletionTimestamp != nil {
+			since = pods.Latest(since, pod.DeletionTimestamp.Time)
+		}
+	}
+	// A pod may need brokenAfter to start, and as long again to wait for a quorum.
+	return since.Add(s.brokenAfter).Add(s.brokenAfter).Add(pods.BackOffReset + minReady)
 }
 
 // askAboutMissingPod asks for help if Kubernetes does not create a pod, for example because a webhook

@@ -22,6 +22,11 @@ func TestSteerExplainsItself(t *testing.T) {
 			sts.ManagedFields = []metav1.ManagedFieldsEntry{{Subresource: "status", Time: &metav1.Time{Time: now}}}
 		}
 	}
+	editedAgo := func(duration time.Duration) func(input) {
+		return func(app input) {
+			app.StatefulSets[0].ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: now.Add(-duration)}}}
+		}
+	}
 	for _, tt := range []struct {
 		name, pods string
 		edit       func(input)
@@ -52,6 +57,24 @@ func TestSteerExplainsItself(t *testing.T) {
 				app.StatefulSets[0].ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: app.Now}}}
 			},
 			want: "wait: pod a-1 is ready, but has not caught up yet (and 1 more)"},
+		{name: "a new pod that keeps failing and recovering", pods: "oy", edit: editedAgo(30 * time.Minute),
+			want: "rollout undo statefulset/a"},
+		{name: "such pods block their rollback", pods: "nxx", edit: editedAgo(30 * time.Minute),
+			want: "kubectl -n default delete pod a-1 [a-1]"},
+		{name: "such a pod gets half an hour", pods: "oy", edit: editedAgo(29 * time.Minute),
+			want: "wait: pod a-1 is not ready yet"},
+		{name: "a long hold is no stall", pods: "Hy", edit: editedAgo(time.Hour),
+			want: "wait: pod a-1 is not ready yet"},
+		{name: "a restart may just have begun", pods: "ry", edit: editedAgo(time.Hour),
+			want: "wait: pod a-1 is not ready yet"},
+		{name: "a deletion is a step", pods: "ot", edit: editedAgo(time.Hour),
+			want: "wait: pod a-1 is being deleted"},
+		{name: "a pod that may own its claims does not hide a stall", pods: "bW",
+			edit: func(app input) {
+				*app = application("bW", scaledClaims)
+				app.MaxUnavailable = 2
+			},
+			want: "rollout undo statefulset/a"},
 		{name: "a pod that is refused", pods: "oo-", edit: countedAnHourAgo(2),
 			want: "kubectl -n default describe statefulset a"},
 		{name: "a pod that has just terminated", pods: "oo-", edit: countedAnHourAgo(3),
