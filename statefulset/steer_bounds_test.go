@@ -16,6 +16,8 @@ func (m *model) judge(o objects, d decision) {
 	m.require("Done", d.isDone == (isObserved && o.isDone()), "the plan is empty too early, or too late")
 	chosen := d.deletes | d.names
 	m.require("Holds", !o.isPaused || chosen == 0, "a paused update goes on")
+	lacksZone := o.sets[0].isGone || o.sets[1].isGone
+	m.require("Members", !lacksZone || chosen == 0, "the update goes on without a zone")
 	for i, pod := range o.pods {
 		if !chosen.has(i) {
 			mustGo := isObserved && !o.isPaused && !pod.held && !m.hasClaims && !m.isStranded(o, i) && o.losesNothing(i)

@@ -214,6 +214,16 @@ func TestGuaranteeSteerHolds(t *testing.T) {
 	})
 }
 
+// Steering deletes no pod while a StatefulSet that the annotation lists in members is missing.
+//
+// Exception: With group instead of members, steering cannot notice a missing StatefulSet.
+func TestGuaranteeSteerMembers(t *testing.T) {
+	checkSteering(t, steerMutant{
+		name:    "knows only the zones that exist",
+		mistake: func(m *model) { m.annotation = "{group: db}" },
+	})
+}
+
 // Steering deletes no working pod against a veto, and the veto sees each pod that is down, missing or
 // deleted by the same plan.
 func TestGuaranteeSteerVeto(t *testing.T) {

@@ -71,6 +71,7 @@ var steeringTroubles = []struct {
 	{"the leadership moves to", func(w *timeline, i int) { w.state.elect(i) }},
 	{"a rollback begins with the zone of", func(w *timeline, i int) { w.release(oldTemplate, i/slots) }},
 	{"a release begins with the zone of", func(w *timeline, i int) { w.release(w.anyTemplate(), i/slots) }},
+	{"a user deletes and later restores the zone of", func(w *timeline, i int) { w.loseZone(i / slots) }},
 	{"a pause for the sake of", func(w *timeline, _ int) {
 		w.state.isPaused = true
 		w.runFor(w.anyDuration())
@@ -152,6 +153,21 @@ func (w *timeline) release(template int8, first int) {
 	}
 }
 
+// loseZone deletes one of two StatefulSets for a while. Its pods are deleted, too, or are left behind.
+func (w *timeline) loseZone(z int) {
+	if w.zones == 1 {
+		return
+	}
+	w.state.sets[z].isGone = true
+	if cascades := oneOf(w.random, true, false); cascades {
+		for slot := range slots {
+			w.change(z*slots+slot, steertest.Delete)
+		}
+	}
+	w.runFor(w.anyDuration())
+	w.state.sets[z].isGone = false
+}
+
 func (w *timeline) change(i int, change func(*corev1.Pod, time.Time) *corev1.Pod) {
 	if pod := &w.live[i]; pod.Pod != nil {
 		pod.Pod, pod.changesAt = change(pod.Pod, w.now), w.now
@@ -213,8 +229,8 @@ func (w *timeline) syncCluster() (next time.Time) {
 		before, next = w.state, time.Time{}
 		for i := range w.zones * slots {
 			set := &w.state.sets[i/slots]
-			set.updateRevision, set.isObserved = set.template, true
-			if w.live[i].Pod == nil && w.react(w.state, i/slots).creates.has(i) {
+			set.updateRevision, set.isObserved = set.template, !set.isGone
+			if w.live[i].Pod == nil && !set.isGone && w.react(w.state, i/slots).creates.has(i) {
 				w.create(i, set.template)
 			}
 			if w.live[i].Pod != nil {

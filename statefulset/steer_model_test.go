@@ -15,6 +15,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
@@ -86,6 +87,7 @@ type modelSet struct {
 	template, replicas int8
 	updateRevision     int8 // 0 is empty
 	isObserved         bool // the status has the generation of the spec
+	isGone             bool // a user has deleted the StatefulSet, only in a history
 
 	counted, available, updated int8 // the pods in the status, only in a model with claims
 }
@@ -210,7 +212,8 @@ type model struct {
 	start objects
 
 	steer       func(statefulset.Application) (plan.Result, error)
-	trustsCache bool // a mistake: the operator does not read again
+	trustsCache bool   // a mistake: the operator does not read again
+	annotation  string // says which zones belong together
 
 	decisions  map[objects]decision
 	reactions  map[objects]reaction
@@ -220,7 +223,7 @@ type model struct {
 // newModel begins with an update. Kubernetes has not written a status yet.
 func newModel(scope steeredScope) *model {
 	m := &model{
-		steeredScope: scope, steer: statefulset.Steer,
+		steeredScope: scope, steer: statefulset.Steer, annotation: "{members: [a, b]}",
 		decisions: map[objects]decision{}, reactions: map[objects]reaction{}, violations: failures{},
 	}
 	m.from, m.to, m.maxUnavailable = cmp.Or(m.from, oldTemplate), cmp.Or(m.to, newTemplate), cmp.Or(m.maxUnavailable, 1)
@@ -369,7 +372,16 @@ func (m *model) decide(o objects) decision {
 func (m *model) ask(o objects, pods []*corev1.Pod, now time.Time) (d decision, wake time.Time) {
 	app := statefulset.Application{Now: now, Pods: pods, Facts: modelFacts, MaxUnavailable: m.maxUnavailable}
 	for z := range m.zones {
-		app.StatefulSets = append(app.StatefulSets, m.buildSet(o, z))
+		if !o.sets[z].isGone {
+			app.StatefulSets = append(app.StatefulSets, m.buildSet(o, z))
+		}
+	}
+	if len(app.StatefulSets) < m.zones { // only the annotation can tell
+		remaining := app.StatefulSets[0]
+		remaining.Annotations = map[string]string{workloads.SteerAnnotation: m.annotation}
+		if _, err := workloads.Steered(remaining, app.StatefulSets); err != nil {
+			return decision{}, time.Time{}
+		}
 	}
 	if o.isPaused {
 		app.Pause = "a user has said so"
