@@ -38,7 +38,20 @@ func rollingUpdate(ds daemonSet, nodes []*daemonNode, undone []plan.Undone) podC
 	if surge := ds.maxSurge(desired); surge > 0 {
 		return createThenDelete(nodes, surge, unavailable, undone)
 	}
-	return deleteThenCreate(nodes, ds.maxUnavailable(desired), unavailable, undone)
+	changes := deleteThenCreate(nodes, ds.maxUnavailable(desired), unavailable, undone)
+	if ds.surges { // a percentage of no nodes is 0, but a surge that has begun still ends
+		for _, n := range nodes {
+			if old, updated, _ := n.oldAndUpdated(); old != nil && old.isReplacedBy(updated) {
+				changes.remove(old, fmt.Sprintf("pod %s replaces it", updated.Name))
+			}
+		}
+	}
+	return changes
+}
+
+// isReplacedBy reports whether a surge no longer needs this old pod. updated may be nil.
+func (p *daemonPod) isReplacedBy(updated *daemonPod) bool {
+	return updated != nil && (updated.available || !p.ready && p.fate == stays && updated.fate == stays)
 }
 
 // removeAvailable deletes available old pods, at most limit of them.
@@ -89,7 +102,7 @@ func createThenDelete(nodes []*daemonNode, maxSurge, unavailable int, undone []p
 			maxSurge--
 		case old == nil:
 			// The node needs no update.
-		case updated != nil && (updated.available || !old.ready && old.fate == stays && updated.fate == stays):
+		case old.isReplacedBy(updated):
 			if n.isSurging() {
 				maxSurge-- // if the deletion of a duplicate fails, the node still has two pods
 			}
