@@ -5,6 +5,8 @@ ours: The other actions are still carried out. Each error has its own event.
 why: Most pods do not depend on that pod. The planner still waits for the pods that do.
 explains:
   '[+] .*|- StatefulSet \S+ status.*|- event Warning FailedCreate: .* error: \[.*\]': ['error: .*']
+  # The sync repairs a pod, and ends before it deletes that pod. The planner only deletes it.
+  '- event Normal SuccessfulUpdate: Update Pod (\S+) .*': ['update Pod ${1}(\n.*)*\nerror: .*']
 difference: |
   + StatefulSet web status.currentReplicas: 1
   + StatefulSet web status.replicas: 1
