@@ -32,6 +32,7 @@ type obstacle struct {
 	around, with string
 	before       fields // none: the workload is new
 	after        fields
+	notChecked   string // what a smooth forecast must say on stderr
 }
 
 // fields are some fields of the specification, and of that of the pods.
@@ -154,6 +155,8 @@ spec:
 			name: "a key of the same change", around: login, before: fields{"replicas: 2", plain},
 			after: fields{"replicas: 2", strings.Replace(updated, "}]", ", env: [{name: USER, valueFrom: {secretKeyRef: {name: login, key: user}}}]}]", 1)},
 			with:  strings.Replace(login, "password", "user", 1),
+
+			notChecked: "not checked: the effect of changed fields: Secret login (new key user)\n",
 		},
 		// Volumes
 		{name: "a missing claim", before: fields{"replicas: 1", plain},
@@ -439,7 +442,7 @@ func (o obstacle) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, too
 		change += "---\n" + o.with
 	}
 	change = strings.ReplaceAll(change, "NAMESPACE", namespace)
-	want, picture := previewObstacle(t, kubectl, tool, namespace, change)
+	want, picture := previewObstacle(t, kubectl, tool, namespace, change, o.notChecked)
 
 	pods.reset()
 	apply(t, kubectl, namespace, change)
@@ -467,7 +470,7 @@ func (o obstacle) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, too
 }
 
 // previewObstacle returns the forecast of the tool.
-func previewObstacle(t *testing.T, kubectl kubectl, tool, namespace, change string) (expected outcome, picture string) {
+func previewObstacle(t *testing.T, kubectl kubectl, tool, namespace, change, notChecked string) (_ outcome, picture string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "change.yaml")
 	if err := os.WriteFile(file, []byte(change), 0o600); err != nil {
@@ -492,8 +495,8 @@ func previewObstacle(t *testing.T, kubectl kubectl, tool, namespace, change stri
 	if data.Done != (err == nil) {
 		t.Errorf("done is %t, and the exit status is %v", data.Done, err)
 	}
-	if data.Done && stderr.Len() > 0 {
-		t.Errorf("a smooth forecast assumes something: %s", stderr.String())
+	if data.Done && stderr.String() != notChecked {
+		t.Errorf("a smooth forecast says %q, want %q", stderr.String(), notChecked)
 	}
 	return outcome{data.Done, data.MinAvailable, data.MaxPods}, strings.Join(data.Reasons, "\n") + "\n" + stderr.String()
 }
