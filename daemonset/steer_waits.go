@@ -136,14 +136,11 @@ func lastStep(pod daemonPod) time.Time {
 
 // lacksPodSince returns when Kubernetes last wrote a status that lacks a pod, or zero. Nothing else
 // shows since when a pod is missing, for example because a webhook refuses the new template.
-func (s steering) lacksPodSince() (since time.Time) {
-	lacksPod := s.DaemonSet.Status.CurrentNumberScheduled < s.DaemonSet.Status.DesiredNumberScheduled
-	for _, entry := range s.DaemonSet.ManagedFields {
-		if lacksPod && entry.Subresource == "status" && entry.Time != nil {
-			since = pods.Latest(since, entry.Time.Time)
-		}
+func (s steering) lacksPodSince() time.Time {
+	if status := s.DaemonSet.Status; status.CurrentNumberScheduled >= status.DesiredNumberScheduled {
+		return time.Time{}
 	}
-	return since
+	return pods.LastWrite(s.DaemonSet, "status")
 }
 
 // askAbout tells a person what to do about a node that blocks the update.

@@ -68,7 +68,7 @@ func (s steering) deadline(down []member) time.Time {
 	hasOwnTime := func(pod podToDelete) bool { return pod.held || s.facts[pod.Pod].Restart }
 	var minReady time.Duration
 	for _, z := range s.zones {
-		if lastWrite(z.set, "").IsZero() || slices.ContainsFunc(z.outdated, hasOwnTime) {
+		if pods.LastWrite(z.set.StatefulSet, "").IsZero() || slices.ContainsFunc(z.outdated, hasOwnTime) {
 			return time.Time{}
 		}
 		minReady = max(minReady, time.Duration(z.set.Spec.MinReadySeconds)*time.Second)
@@ -80,14 +80,13 @@ func (s steering) deadline(down []member) time.Time {
 			since = pods.Latest(since, pod.DeletionTimestamp.Time)
 		}
 	}
-	// A pod may need brokenAfter to start, and as long again to wait for a quorum.
-	return since.Add(s.brokenAfter).Add(s.brokenAfter).Add(pods.BackOffReset + minReady)
+	return since.Add(pods.LongestStep(s.brokenAfter, minReady))
 }
 
 // askAboutMissingPod asks for help if Kubernetes does not create a pod, for example because a webhook
 // refuses the new template. Only the last write of the status shows since when the pod is missing.
 func (s steering) askAboutMissingPod(z *zone) plan.Result {
-	since := lastWrite(z.set, "status")
+	since := pods.LastWrite(z.set.StatefulSet, "status")
 	if since.IsZero() || int(z.set.Status.Replicas) != len(z.found.replicas)+len(z.found.surplus) {
 		return plan.Result{}
 	}
@@ -151,17 +150,7 @@ func (s steering) lastStep() (last time.Time) {
 		for _, pod := range z.found.replicas {
 			last = pods.Latest(last, pod.CreationTimestamp.Time)
 		}
-		last = pods.Latest(last, lastWrite(z.set, ""))
-	}
-	return last
-}
-
-// lastWrite returns when a subresource was last written. It is zero without metadata.managedFields.
-func lastWrite(set statefulSet, subresource string) (last time.Time) {
-	for _, entry := range set.ManagedFields {
-		if entry.Subresource == subresource && entry.Time != nil {
-			last = pods.Latest(last, entry.Time.Time)
-		}
+		last = pods.Latest(last, pods.LastWrite(z.set.StatefulSet, ""))
 	}
 	return last
 }

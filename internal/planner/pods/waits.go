@@ -3,6 +3,7 @@ package pods
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -23,4 +24,22 @@ func SummarizeWaits(result plan.Result) plan.Result {
 		}
 	}
 	return result
+}
+
+// LongestStep is how long one step of a steered update can take. A pod may need brokenAfter to start,
+// and as long again to wait for its peers. Then it may have to outlive a crash.
+func LongestStep(brokenAfter, minReady time.Duration) time.Duration {
+	const enough = 100 * 365 * 24 * time.Hour // more could overflow
+	return 2*min(brokenAfter, enough) + BackOffReset + minReady
+}
+
+// LastWrite returns when an object or its subresource was last written. The time is zero without
+// metadata.managedFields.
+func LastWrite(obj plan.Object, subresource string) (last time.Time) {
+	for _, entry := range obj.GetManagedFields() {
+		if entry.Subresource == subresource && entry.Time != nil {
+			last = Latest(last, entry.Time.Time)
+		}
+	}
+	return last
 }

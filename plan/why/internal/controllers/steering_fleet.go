@@ -81,15 +81,10 @@ func whyNodeHeld(pod *corev1.Pod, message string) *finding.Finding {
 }
 
 // lastEditOfNode returns when a label may last have ended the hold of a daemon pod, or zero.
-func (s steering) lastEditOfNode(pod *corev1.Pod) (edited time.Time) {
+func (s steering) lastEditOfNode(pod *corev1.Pod) time.Time {
 	node := s.cluster.Get(kinds.Ref("Node", "", pod.Spec.NodeName))
 	if _, isDaemonSet := s.workload.(*appsv1.DaemonSet); !isDaemonSet || node == nil {
-		return edited
+		return time.Time{}
 	}
-	for _, entry := range node.GetManagedFields() {
-		if entry.Subresource == "" && entry.Time != nil {
-			edited = pods.Latest(edited, entry.Time.Time)
-		}
-	}
-	return edited
+	return pods.LastWrite(node, "")
 }
