@@ -21,6 +21,7 @@ type Fleet struct {
 	// DaemonSet has the update strategy OnDelete.
 	DaemonSet *appsv1.DaemonSet
 	// Revisions are the ControllerRevisions of the DaemonSet. Those of other workloads are ignored.
+	// Keep their managedFields, which show when a rollback began.
 	Revisions []*appsv1.ControllerRevision
 	// Nodes are all nodes of the cluster. A node that is left out is not counted.
 	Nodes []*corev1.Node

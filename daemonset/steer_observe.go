@@ -1,6 +1,7 @@
 package daemonset
 
 import (
+	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -22,8 +23,8 @@ const joinTime = 5 * time.Minute
 type steering struct {
 	Fleet
 	budget int // MaxUnavailable as a number
-	// began is the earliest time at which this update can have begun. A rollback reuses an old
-	// revision, so the creation of the newest outdated pod counts, too.
+	// began is the earliest time at which this update can have begun. The input may lack
+	// managedFields, so the creation of the newest outdated pod counts, too.
 	began         time.Time
 	templateWorks bool // a working node has an updated pod
 
@@ -61,9 +62,19 @@ func recordedRevision(ds daemonSet, observed []*appsv1.ControllerRevision) *apps
 	return matching[0]
 }
 
+// currentSince returns when a revision got its number. A rollback renumbers an old revision.
+func currentSince(revision *appsv1.ControllerRevision) time.Time {
+	for _, entry := range revision.ManagedFields {
+		if entry.Time != nil && entry.FieldsV1 != nil && bytes.Contains(entry.FieldsV1.Raw, []byte(`"f:revision"`)) {
+			return entry.Time.Time
+		}
+	}
+	return revision.CreationTimestamp.Time
+}
+
 // observeFleet classifies the nodes, and asks for their facts.
 func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision) steering {
-	s := steering{Fleet: fleet, began: current.CreationTimestamp.Time}
+	s := steering{Fleet: fleet, began: currentSince(current)}
 	s.BrokenAfter = cmp.Or(s.BrokenAfter, pods.DefaultBrokenAfter)
 	template := podSpec(ds.DaemonSet)
 	found := observe(ds, Observed{Now: s.Now, Nodes: s.Nodes, Pods: s.Pods}, revisionHistory{current: current})
@@ -128,7 +139,8 @@ func (s *steering) assess(n *steeredNode, witnesses []*daemonNode) {
 // before the update does not count: it must not block the rollback to its own revision.
 func (s steering) isReplacing(n *steeredNode) bool {
 	since, isNotReady := n.downSince()
-	isUntouched := !n.getsNewPod || len(n.pods) > 0 && lastStep(n.pods[0]).Before(s.began)
+	isUntouched := !n.getsNewPod ||
+		len(n.pods) > 0 && (lastStep(n.pods[0]).Before(s.began) || n.pods[0].wasDeletedBefore(s.began))
 	switch {
 	case isNotReady && since.Before(s.began) && isUntouched:
 		return false

@@ -92,6 +92,23 @@ func TestSteerIgnoresNodesThatWereDown(t *testing.T) {
 	}
 }
 
+func TestSteerRollsBackPastNodesThatWereDown(t *testing.T) {
+	w := newFleetWorld(4, firstRelease, daemonset.Steer, toleratingAll)
+	w.IgnoreDownNodes = true
+	w.release(steertest.Good)
+	w.runFor(time.Hour)
+	dead := w.machines[0]
+	dead.setReady(corev1.ConditionFalse, w.Now)
+	w.change(dead, steertest.Delete)
+	dead.changesAt = time.Time{} // the kubelet cannot stop the pod
+	w.runFor(time.Second)
+	w.release(firstRelease)
+	w.runFor(5 * time.Minute)
+	if done := w.count(w.isDone); done != 3 {
+		t.Errorf("the rollback has reached %d of the 3 ready nodes: %v", done, w.plan.Actions)
+	}
+}
+
 func TestSteerCountsNodesThatAnEarlierTemplateKilled(t *testing.T) {
 	w := newFleetWorld(4, firstRelease, daemonset.Steer)
 	w.IgnoreDownNodes = true

@@ -112,6 +112,13 @@ func (w *fleetWorld) release(release steertest.Release) {
 	w.decide()
 	for _, known := range w.Revisions {
 		if known.Name == "agent-"+string(release) {
+			renumbered := metav1.ManagedFieldsEntry{
+				Time:     &metav1.Time{Time: w.Now},
+				FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:revision":{}}`)},
+			}
+			if known.Revision != ds.Generation-1 {
+				known.ManagedFields = []metav1.ManagedFieldsEntry{renumbered}
+			}
 			known.Revision = ds.Generation
 			return
 		}
