@@ -88,7 +88,8 @@ type NodeFacts struct {
 //
 // Steer deletes no pod that would not come back, because its node is unreachable or has a taint that
 // the template does not tolerate. A held pod is skipped. When only held pods are left, a
-// [plan.WaitPodHeld] names each one that would be deleted next.
+// [plan.WaitPodHeld] names each one that would be deleted next. A held pod on a node that is
+// OutOfService is named without waiting for the other pods.
 //
 // Neither a hold nor a pause binds Kubernetes. It uses the newest template for each pod that it
 // creates, and deletes the pods of the nodes that the template no longer selects.
@@ -136,24 +137,22 @@ func Steer(fleet Fleet) (plan.Result, error) {
 // wait for the others. Ignored nodes are the very last, because their replacement may never finish.
 func (s steering) candidates() []*steeredNode {
 	nodes := generic.Filter(s.outdated, func(n *steeredNode) bool { return n.getsNewPod })
-	nodes = preferring(nodes, func(n *steeredNode) bool { return !n.isIgnored })
-	nodes = preferring(nodes, func(n *steeredNode) bool { return n.Hold == "" })
+	if counted := generic.Without(nodes, func(n *steeredNode) bool { return n.isIgnored }); len(counted) > 0 {
+		nodes = counted
+	}
+	if slices.ContainsFunc(nodes, func(n *steeredNode) bool { return n.Hold == "" }) {
+		// A drain that has begun keeps its turn, because the other nodes may have to wait for it.
+		nodes = generic.Filter(nodes, func(n *steeredNode) bool { return n.Hold == "" || n.OutOfService })
+	}
 	slices.SortFunc(nodes, func(a, b *steeredNode) int {
 		return cmp.Or(
+			pods.FalseFirst(a.Hold != "", b.Hold != ""),
 			pods.FalseFirst(!a.OutOfService, !b.OutOfService),
 			pods.FalseFirst(a.works, b.works),
 			pods.FalseFirst(!a.mayCrashAgain, !b.mayCrashAgain),
 			b.pod.CreationTimestamp.Compare(a.pod.CreationTimestamp.Time), // a second attempt meets the same nodes
 			cmp.Compare(a.name, b.name))
 	})
-	return nodes
-}
-
-// preferring returns the nodes that pass a test, or all nodes if none does.
-func preferring(nodes []*steeredNode, test func(*steeredNode) bool) []*steeredNode {
-	if preferred := generic.Filter(nodes, test); len(preferred) > 0 {
-		return preferred
-	}
 	return nodes
 }
 

@@ -44,6 +44,10 @@ func TestSteer(t *testing.T) {
 		"a node that joins": {deletes: 1, says: "node d has no pod", change: func(f *fleet) {
 			f.Nodes = append(f.Nodes, node("d", func(n *corev1.Node) { n.CreationTimestamp.Time = now }))
 		}},
+		"a drain that blocks the nodes without a hold": {says: "held: draining", change: func(f *fleet) {
+			facts := map[string]daemonset.NodeFacts{"b": {Hold: "draining", OutOfService: true}}
+			f.Facts = func(n *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts { return facts[n.Name] }
+		}},
 		"a pod that is not created": {says: "describe daemonset agent", change: func(f *fleet) {
 			written := &metav1.Time{Time: now.Add(-time.Hour)}
 			f.DaemonSet.ManagedFields = []metav1.ManagedFieldsEntry{{Subresource: "status", Time: written}}
