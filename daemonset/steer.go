@@ -74,7 +74,8 @@ type NodeFacts struct {
 //
 //   - The pod of a working node is deleted only if at most MaxUnavailable nodes are down afterward.
 //   - Any pod is deleted only if at most MaxUnavailable replacements are unfinished afterward. So a
-//     bad template does not spread when all old pods fail their probes.
+//     bad template does not spread when all old pods fail their probes. Until an updated pod works,
+//     the failed replacements of earlier templates also count against older pods that still run.
 //
 // A pod in which no container runs may exceed the bounds, because its deletion loses nothing. For
 // that, an updated pod has to work, and the pod must have been down for BrokenAfter or never have
@@ -150,7 +151,7 @@ func (s steering) candidates() []*steeredNode {
 			pods.FalseFirst(!a.OutOfService, !b.OutOfService),
 			pods.FalseFirst(a.works, b.works),
 			pods.FalseFirst(!a.mayCrashAgain, !b.mayCrashAgain),
-			b.pod.CreationTimestamp.Compare(a.pod.CreationTimestamp.Time), // a second attempt meets the same nodes
+			newestPodFirst(a, b), // a second attempt meets the same nodes
 			cmp.Compare(a.name, b.name))
 	})
 	return nodes
@@ -160,7 +161,7 @@ func (s steering) candidates() []*steeredNode {
 func (s steering) due(candidates []*steeredNode) (due []*steeredNode) {
 	down, unfinished := len(s.down), len(s.unfinished)
 	for _, n := range candidates {
-		fits := !n.isJoining && unfinished < s.budget && (!n.works || down < s.budget)
+		fits := !n.isJoining && unfinished+len(s.earlierAttempts(n)) < s.budget && (!n.works || down < s.budget)
 		repairAt := s.repairAt(n)
 		if isBroken := !repairAt.IsZero() && !repairAt.After(s.Now); !fits && !isBroken {
 			continue
@@ -172,6 +173,15 @@ func (s steering) due(candidates []*steeredNode) (due []*steeredNode) {
 		}
 	}
 	return first(defaultBurst, due)
+}
+
+// earlierAttempts returns the unfinished replacements of earlier templates that count against a pod
+// that is down but still runs. Otherwise each attempt at a fix could stop more of these pods.
+func (s steering) earlierAttempts(n *steeredNode) []*steeredNode {
+	if s.templateWorks || n.works || !pods.StillRuns(n.pod.Pod) {
+		return nil
+	}
+	return s.failing[:s.firstFailing[n.pod.Labels[hashLabel]]]
 }
 
 // repairAt returns from when the pod of a node may exceed the bounds, or zero. A held pod never

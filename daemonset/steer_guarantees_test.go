@@ -50,8 +50,10 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // Exception: While an updated pod works, the bound does not apply to a pod in which no container runs,
 // if that pod has been down for brokenAfter or has never run.
 //
-// Exception: Each change of the template begins a new count. A node that does not count as down has no
-// unfinished replacement.
+// Exception: If the template changes again, an unfinished replacement counts only until an updated pod
+// works, and only for the running pods of older revisions.
+//
+// Exception: A node that does not count as down has no unfinished replacement.
 //
 // Exception: Kubernetes uses the new template for each pod that it creates, also on a new node.
 func TestGuaranteeSteerNoSpread(t *testing.T) {

@@ -32,6 +32,9 @@ type steering struct {
 	outdated   []*steeredNode
 	down       []*steeredNode // count toward the first bound
 	unfinished []*steeredNode // count toward both bounds
+
+	failing      []*steeredNode // outdated, and down or between two crashes; the newest pod first
+	firstFailing map[string]int // for each revision hash, its first index in failing
 }
 
 // steeredNode is a node that has a pod of the DaemonSet, or should have one.
@@ -47,6 +50,10 @@ type steeredNode struct {
 }
 
 func (n *steeredNode) isOutdated() bool { return n.pod != nil && !n.pod.updated }
+
+func newestPodFirst(a, b *steeredNode) int {
+	return b.pod.CreationTimestamp.Compare(a.pod.CreationTimestamp.Time)
+}
 
 // recordedRevision returns the highest revision, or nil if Kubernetes or the input is behind. It
 // does not search by template: this program may not know the field in which two templates differ.
@@ -103,6 +110,14 @@ func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision)
 	witnesses := newestAvailable(s.nodes)
 	for _, n := range s.nodes {
 		s.assess(n, witnesses)
+	}
+	s.failing = generic.Filter(s.outdated, func(n *steeredNode) bool {
+		return (!n.works || n.mayCrashAgain) && !n.isIgnored && !n.isJoining
+	})
+	slices.SortStableFunc(s.failing, newestPodFirst)
+	s.firstFailing = map[string]int{}
+	for i, n := range slices.Backward(s.failing) {
+		s.firstFailing[n.pod.Labels[hashLabel]] = i
 	}
 	return s
 }

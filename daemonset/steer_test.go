@@ -125,6 +125,24 @@ func TestSteerCountsNodesThatAnEarlierTemplateKilled(t *testing.T) {
 	}
 }
 
+func TestSteerStopsNoMorePodsWithASecondBadTemplate(t *testing.T) {
+	for _, first := range []steertest.Release{killsNode, steertest.Crashes} {
+		w := newFleetWorld(4, firstRelease, daemonset.Steer)
+		w.release(first)
+		w.DaemonSet.Spec.MinReadySeconds = 600 // the first crash comes earlier
+		w.runFor(20 * time.Minute)
+		w.DaemonSet.Spec.MinReadySeconds = 0
+		w.failProbes(true, w.machines[1:]...)
+		w.runUntil(time.Hour, func() bool { return !w.lacksReadyPod(w.machines[0]) }) // between two crashes
+		w.release(steertest.CannotStart)
+		w.runFor(15 * time.Minute)
+		left := w.count(func(m *machine) bool { return releaseOf(m.pod) == firstRelease })
+		if left != 3 || !w.waitsFor(plan.WaitPerson) {
+			t.Errorf("after %s, %d of the first pods are left, want 3 and a person: %v", first, left, w.plan.Actions)
+		}
+	}
+}
+
 func TestSteerRepairsTheNodeThatLostItsNetworkFirst(t *testing.T) {
 	w := newFleetWorld(4, firstRelease, daemonset.Steer, toleratingAll)
 	w.IgnoreDownNodes, w.needsPod = true, true

@@ -85,11 +85,12 @@ func (s steering) waitForNode(n *steeredNode) plan.Wait {
 // when no outdated pod would come back.
 func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 	blockers, enough := s.down, s.budget
+	firstDown := slices.IndexFunc(candidates, func(n *steeredNode) bool { return !n.works && !n.isJoining })
 	switch {
 	case len(candidates) == 0:
 		blockers, enough = s.outdated, len(s.outdated)
-	case slices.ContainsFunc(candidates, func(n *steeredNode) bool { return !n.works && !n.isJoining }):
-		blockers = s.unfinished
+	case firstDown >= 0:
+		blockers = slices.Concat(s.unfinished, s.earlierAttempts(candidates[firstDown]))
 	}
 	var stuck []*steeredNode
 	var wake time.Time
