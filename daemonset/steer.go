@@ -98,7 +98,8 @@ type NodeFacts struct {
 // # Calling Steer
 //
 // Call Steer again when an object of the Fleet has changed, and at the time Wake. If nodes that are
-// down have blocked the update for BrokenAfter, a [plan.WaitPerson] names a pod and a command.
+// down have blocked the update for BrokenAfter, a [plan.WaitPerson] names a pod and a command. If
+// pods keep failing and recovering, that takes longer, and needs the managedFields of the DaemonSet.
 //
 // The bounds hold only if the input shows your earlier deletions and cordons. If you read from a
 // cache, wait until it shows them. After a restart, compare the cache with the API server once. Send

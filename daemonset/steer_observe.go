@@ -1,10 +1,10 @@
 package daemonset
 
 import (
-	"bytes"
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -72,7 +72,7 @@ func recordedRevision(ds daemonSet, observed []*appsv1.ControllerRevision) *apps
 // currentSince returns when a revision got its number. A rollback renumbers an old revision.
 func currentSince(revision *appsv1.ControllerRevision) time.Time {
 	for _, entry := range revision.ManagedFields {
-		if entry.Time != nil && entry.FieldsV1 != nil && bytes.Contains(entry.FieldsV1.Raw, []byte(`"f:revision"`)) {
+		if entry.Time != nil && strings.Contains(entry.FieldsV1.GetRawString(), `"f:revision"`) {
 			return entry.Time.Time
 		}
 	}

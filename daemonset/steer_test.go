@@ -155,6 +155,36 @@ func TestSteerRepairsTheNodeThatLostItsNetworkFirst(t *testing.T) {
 	}
 }
 
+func TestSteerAsksWhenNoStepIsMade(t *testing.T) {
+	for name, trouble := range map[string]func(w *fleetWorld, minute int){
+		"the new pod flaps": func(w *fleetWorld, minute int) { w.failProbes(minute%2 == 0, w.machines[0]) },
+		"new nodes start slowly": func(w *fleetWorld, _ int) {
+			w.join()
+			w.failProbes(true, w.machines[0])
+			w.failProbes(true, w.machines[3:]...)
+			w.failProbes(false, w.machines[:max(0, len(w.machines)-8)]...)
+		},
+		"the pod is refused while the status changes": func(w *fleetWorld, _ int) {
+			ds := w.DaemonSet
+			written := metav1.ManagedFieldsEntry{Subresource: "status", Time: &metav1.Time{Time: w.Now.Add(-time.Minute)}}
+			ds.Status.DesiredNumberScheduled, ds.ManagedFields = 3, append(ds.ManagedFields, written)
+			w.steer = misreading(func(fleet *daemonset.Fleet) { fleet.Pods = fleet.Pods[1:] })
+		},
+	} {
+		w := newFleetWorld(3, firstRelease, daemonset.Steer, minReady(120))
+		w.release(steertest.Good)
+		w.runFor(time.Minute)
+		minute := 1
+		for ; minute < 60 && !w.waitsFor(plan.WaitPerson); minute++ {
+			trouble(w, minute)
+			w.runFor(time.Minute)
+		}
+		if minute != 33 {
+			t.Errorf("%s: want a person in minute 33, got in minute %d: %v", name, minute, w.plan.Actions)
+		}
+	}
+}
+
 // The times are simulated. The nodes join one by one, so the pods are in all phases of their loops.
 func TestSteerRepairTime(t *testing.T) {
 	repair := func(steer steerFunc) time.Duration {

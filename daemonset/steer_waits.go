@@ -81,8 +81,8 @@ func (s steering) waitForNode(n *steeredNode) plan.Wait {
 	return wait
 }
 
-// waitForPerson asks for help when the nodes that have been down for BrokenAfter use up a bound, or
-// when no outdated pod would come back.
+// waitForPerson asks for help when the nodes that have been down for BrokenAfter use up a bound, when
+// no outdated pod would come back, or at the deadline.
 func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 	blockers, enough := s.down, s.budget
 	firstDown := slices.IndexFunc(candidates, func(n *steeredNode) bool { return !n.works && !n.isJoining })
@@ -102,9 +102,38 @@ func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 		}
 	}
 	if len(stuck) < enough {
-		return plan.Result{Wake: wake}
+		if at := s.deadline(); at.IsZero() || at.After(s.Now) {
+			return plan.Result{Wake: plan.Earliest(wake, at)}
+		}
+		stuck = s.down
 	}
 	return only(s.askAbout(stuck[max(0, slices.IndexFunc(stuck, s.isReplacing))]))
+}
+
+// deadline returns when the update has made no step for too long. Pods that keep failing and
+// recovering never reach stuckAt. The time is zero if no object shows since when a step was possible.
+func (s steering) deadline() time.Time {
+	edited := pods.LastWrite(s.DaemonSet, "")
+	if edited.IsZero() || len(s.down) == 0 {
+		return time.Time{}
+	}
+	step := pods.LongestStep(s.BrokenAfter, time.Duration(s.DaemonSet.Spec.MinReadySeconds)*time.Second)
+	at := pods.Latest(edited, s.began).Add(step)
+	for _, n := range s.nodes {
+		if n.node.CreationTimestamp.After(s.began) {
+			continue // the pod of a new node is no step
+		}
+		awaitsPod := len(n.pods) == 0 && n.getsNewPod
+		switch {
+		case n.OutOfService, n.isOutdated() && n.Hold != "", awaitsPod && s.lacksPodSince().IsZero():
+			return time.Time{}
+		case awaitsPod: // its old pod may only just have disappeared
+			at = pods.Latest(at, s.lacksPodSince().Add(pods.Patience))
+		case len(n.pods) > 0:
+			at = pods.Latest(at, lastStep(n.pods[0]).Add(step))
+		}
+	}
+	return at
 }
 
 // stuckAt returns from when waiting for a node does not help. It is zero if that is not known.

@@ -104,6 +104,7 @@ func (w *fleetWorld) release(release steertest.Release) {
 	w.note("release %s", release)
 	ds := w.DaemonSet
 	w.wanted, ds.Spec.Template.Spec.Containers = release, release.Spec().Containers
+	ds.ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: w.Now}}}
 	ds.Generation++
 	ds.Status.ObservedGeneration = ds.Generation
 	for _, m := range w.machines {
@@ -114,7 +115,7 @@ func (w *fleetWorld) release(release steertest.Release) {
 		if known.Name == "agent-"+string(release) {
 			renumbered := metav1.ManagedFieldsEntry{
 				Time:     &metav1.Time{Time: w.Now},
-				FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:revision":{}}`)},
+				FieldsV1: metav1.NewFieldsV1(`{"f:revision":{}}`),
 			}
 			if known.Revision != ds.Generation-1 {
 				known.ManagedFields = []metav1.ManagedFieldsEntry{renumbered}
