@@ -18,14 +18,16 @@ import (
 //
 // Exception: A pod or a node can fail before the cache shows it.
 //
-// Exception: A ready pod counts as working until its first crash, so set minReadySeconds. An outdated
-// pod also counts as working between two crashes.
+// Exception: A ready pod counts as working until its first crash, so set minReadySeconds. An
+// outdated pod also counts as working between two crashes, and so does a pod whose last run took
+// over ten minutes. The exit code 0 is a crash only in the default container, which is usually the
+// first.
 //
-// Exception: A node may not count for its first five minutes. With ignoreDownNodes, a node that is not
-// ready may not count, unless this update has replaced its pod.
+// Exception: A node may not count for its first five minutes. With ignoreDownNodes, a node that is
+// not ready may not count, unless this update has replaced its pod.
 //
-// Exception: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps the
-// pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
+// Exception: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps
+// the pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
 func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "counts only the nodes that Kubernetes desires",
@@ -47,11 +49,11 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // A bad template does not spread: even a pod that is not ready is deleted only if at most
 // maxUnavailable replacements are unfinished afterward.
 //
-// Exception: While an updated pod works, the bound does not apply to a pod in which no container runs,
-// if that pod has been down for brokenAfter or has never run.
+// Exception: While an updated pod works, the bound does not apply to a pod in which no container
+// runs, if that pod has been down for brokenAfter or has never run.
 //
-// Exception: If the template changes again, an unfinished replacement counts only until an updated pod
-// works, and only for the running pods of older revisions.
+// Exception: If the template changes again, an unfinished replacement counts only until an updated
+// pod works, and only for the running pods of older revisions.
 //
 // Exception: A node that does not count as down has no unfinished replacement.
 //
@@ -70,6 +72,8 @@ func TestGuaranteeSteerNoSpread(t *testing.T) {
 // Steering deletes no pod on a held node, and no pod during a pause.
 //
 // Exception: Kubernetes itself deletes the pod if the new template no longer selects its node.
+//
+// Exception: A pause or a hold does not stop a plan that has already been made.
 func TestGuaranteeSteerHolds(t *testing.T) {
 	checkSteering(t,
 		steerMutant{name: "ignores holds", steer: misreading(func(fleet *daemonset.Fleet) { fleet.Facts = nil })},
@@ -79,8 +83,8 @@ func TestGuaranteeSteerHolds(t *testing.T) {
 // Steering deletes no pod that would not come back because its node is unreachable, or has a taint
 // that the template does not tolerate.
 //
-// Exception: The node can fail or get the taint after it was read. Steering also cannot foresee that
-// the new pod is refused, or does not fit on the node.
+// Exception: The node can fail or get the taint after it was read. Steering also cannot foresee
+// that the new pod is refused, or does not fit on the node.
 func TestGuaranteeSteerComesBack(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:     "ignores taints",
@@ -110,6 +114,10 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 //
 // Exception: The nodes have to be ready, in service, not held, and free of taints that the template
 // does not tolerate. Steering does not repair a pod that already has the template.
+//
+// Exception: Each new pod has to become ready by itself. If maxUnavailable new pods do not fit on
+// their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
+// maxUnavailable then.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "never asks to be called again",
@@ -122,13 +130,21 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 
 // Each stall of an update ends by itself, or the plan asks a person and names a pod.
 //
-// Exception: A pause, a hold and a node that is out of service have Waits of their own, and never expire.
+// Exception: A pause, a hold and a node that is out of service have Waits of their own, and never
+// expire.
 //
-// Exception: Nobody is asked while pods or nodes keep failing and recovering within brokenAfter, or if
-// all pods have the new template.
+// Exception: If pods or nodes keep failing and recovering, it can take twice brokenAfter plus ten
+// minutes and minReadySeconds until a person is asked. Then nobody may be asked while a pod is
+// missing or held, or if the input lacks metadata.managedFields.
 //
-// Exception: If Kubernetes does not write the status, the plan only waits for the controller. The same
-// holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields.
+// Exception: Nobody may be asked while Kubernetes creates a pod again and again, for example
+// because the kubelet evicts it. Alert on the gauge of --steer to notice that.
+//
+// Exception: Nobody is asked if all pods have the new template, even if they fail.
+//
+// Exception: If Kubernetes does not write the status, the plan only waits for the controller. The
+// same holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields
+// or the status changes every minute.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:  "waits for a day",
