@@ -117,10 +117,10 @@ type PodFacts struct {
 //     MaxUnavailable replacements are unfinished, and none in another StatefulSet. So a template
 //     that crashes or cannot start does not spread to this pod.
 //
-// A pod that still runs also waits for the failing pods that have less to lose: their default
-// container does not run, or has started later and less than BrokenAfter ago. So a second attempt at
-// a fix replaces the same pod as the first. A leader that still runs but is not ready always waits
-// for BrokenAfter, and is the last of these pods.
+// A pod that still runs also waits for the pods that fail or are down, and have less to lose: their
+// default container does not run, or has started later and less than BrokenAfter ago. So a second
+// attempt at a fix replaces the same pod as the first. A leader that still runs but is not ready
+// always waits for BrokenAfter, and is the last of these pods.
 //
 // A replacement is finished when the new pod works. It is also finished when the new pod has run
 // for BrokenAfter without a crash, because that pod may need the others for a quorum.

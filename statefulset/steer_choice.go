@@ -139,16 +139,17 @@ func (s steering) roomFor(pod member) int {
 	return 1
 }
 
-// findShortestRun returns the shortest run among the outdated pods that fail. Pods that have run for
-// longer wait for that pod. It may be the unfinished replacement of an earlier template, and each
-// attempt at a fix would otherwise stop one more pod. A pod that has to wait for the others does
-// not count.
+// findShortestRun returns the shortest run among the outdated pods that fail or are down. Pods that
+// have run for longer wait for that pod. It may be the unfinished replacement of an earlier template,
+// and each attempt at a fix would otherwise stop one more pod. A pod that has to wait for the others
+// does not count.
 func (s steering) findShortestRun() time.Duration {
 	shortest := s.brokenAfter
 	for _, z := range s.zones {
 		for _, pod := range z.outdated {
 			isDead := !pod.ready && !pods.StillRuns(pod.Pod)
-			if s.isFailingFollower(pod) || isDead && !z.isStranded(pod.member) {
+			isWarmingUp := pod.ready && !pod.available && !pod.leads && pods.StillRuns(pod.Pod)
+			if s.isFailingFollower(pod) || (isDead || isWarmingUp) && !z.isStranded(pod.member) {
 				shortest = min(shortest, s.runOf(pod.member))
 			}
 		}

@@ -294,6 +294,17 @@ func TestSteerWaitsForThePodThatHasJustStarted(t *testing.T) {
 	}
 }
 
+// The first fix has reached a-2, which is ready but not working yet when the second fix comes.
+func TestSteerWaitsForThePodThatHasJustBecomeReady(t *testing.T) {
+	slow := func(sts *appsv1.StatefulSet) { sts.Spec.MinReadySeconds = 120 }
+	for _, app := range []statefulset.Application{application("sso", parallel, slow), application("ssb", parallel)} {
+		runningFor(time.Minute)(app.Pods[2])
+		if result := steer(t, app); summary(result) != "wait" || result.Wake.After(now.Add(time.Minute)) {
+			t.Errorf("got %v until %v, want to wait for a-2", result.Actions, result.Wake)
+		}
+	}
+}
+
 func TestSteerWaits(t *testing.T) {
 	for _, tt := range []struct {
 		app  statefulset.Application
