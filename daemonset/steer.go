@@ -89,8 +89,8 @@ type NodeFacts struct {
 //
 // Steer deletes no pod that would not come back, because its node is unreachable or has a taint that
 // the template does not tolerate. A held pod is skipped. When only held pods are left, a
-// [plan.WaitPodHeld] names each one that would be deleted next. A held pod on a node that is
-// OutOfService is named without waiting for the other pods.
+// [plan.WaitPodHeld] names each one that would be deleted next. A held pod is named earlier if its
+// node is OutOfService, or if it is a failed replacement that blocks the other pods.
 //
 // Neither a hold nor a pause binds Kubernetes. It uses the newest template for each pod that it
 // creates, and deletes the pods of the nodes that the template no longer selects.
@@ -142,7 +142,9 @@ func (s steering) candidates() []*steeredNode {
 	if counted := generic.Without(nodes, func(n *steeredNode) bool { return n.isIgnored }); len(counted) > 0 {
 		nodes = counted
 	}
-	if slices.ContainsFunc(nodes, func(n *steeredNode) bool { return n.Hold == "" }) {
+	// Held nodes must not wait for a node that waits for them, because they have the earlier attempts.
+	goesFirst := func(n *steeredNode) bool { return n.Hold == "" && len(s.earlierAttempts(n)) < s.budget }
+	if slices.ContainsFunc(nodes, goesFirst) {
 		// A drain that has begun keeps its turn, because the other nodes may have to wait for it.
 		nodes = generic.Filter(nodes, func(n *steeredNode) bool { return n.Hold == "" || n.OutOfService })
 	}

@@ -1,0 +1,33 @@
+package daemonset_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/daemonset"
+)
+
+func wantSteer(t *testing.T, fleet daemonset.Fleet, deletes int, says string) {
+	t.Helper()
+	result, err := daemonset.Steer(fleet)
+	if got := fmt.Sprint(result.Actions, err); strings.Count(got, "delete Pod") != deletes || !strings.Contains(got, says) {
+		t.Errorf("got %s, want %d deletions and %q", got, deletes, says)
+	}
+}
+
+func running(p *corev1.Pod) {
+	state := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "agent", State: state}}
+}
+
+func TestSteerNamesTheHeldPodThatBlocksADrainedNode(t *testing.T) {
+	fleet := fleetWithOldPods("a", "b")
+	fleet.Pods = pods(pod("a", of("bad"), unready, createdAgo(time.Minute)), pod("b", old, running))
+	facts := map[string]daemonset.NodeFacts{"a": {Hold: "it is not drained"}, "b": {OutOfService: true}}
+	fleet.Facts = func(n *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts { return facts[n.Name] }
+	wantSteer(t, fleet, 0, "pod-a on node a, which is held")
+}
