@@ -32,7 +32,7 @@ type Fleet struct {
 	// or change its arguments.
 	Facts func(*corev1.Node, *corev1.Pod) NodeFacts
 	// MaxUnavailable is the number of nodes that may be down at once. 0 means 1. A percentage refers
-	// to the nodes of the DaemonSet, and is rounded up as in a rolling update.
+	// to the nodes that work or count as down, and is rounded up as in a rolling update.
 	MaxUnavailable intstr.IntOrString
 	// IgnoreDownNodes does not count a node that is not ready, unless an update may have broken it.
 	// So such a node still counts if it failed after this update had deleted or created its pod. It

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/daemonset"
 )
@@ -30,4 +31,18 @@ func TestSteerNamesTheHeldPodThatBlocksADrainedNode(t *testing.T) {
 	facts := map[string]daemonset.NodeFacts{"a": {Hold: "it is not drained"}, "b": {OutOfService: true}}
 	fleet.Facts = func(n *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts { return facts[n.Name] }
 	wantSteer(t, fleet, 0, "pod-a on node a, which is held")
+}
+
+func TestSteerTakesAPercentageOfTheNodesThatCount(t *testing.T) {
+	for name, uncounted := range map[string]func(*corev1.Node){
+		"joining": func(n *corev1.Node) { n.CreationTimestamp.Time = now },
+		"ignored": func(n *corev1.Node) { down(n); tainted(corev1.TaintNodeUnreachable, corev1.TaintEffectNoSchedule)(n) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleet := fleetWithOldPods("a", "b")
+			fleet.MaxUnavailable, fleet.IgnoreDownNodes = intstr.Parse("50%"), true
+			fleet.Nodes = append(fleet.Nodes, node("c", uncounted))
+			wantSteer(t, fleet, 1, "pod-a")
+		})
+	}
 }

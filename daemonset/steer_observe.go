@@ -106,11 +106,12 @@ func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision)
 		}
 		s.nodes = append(s.nodes, n)
 	}
-	s.budget = max(1, numberOf(len(s.nodes), &s.MaxUnavailable, 1))
 	witnesses := newestAvailable(s.nodes)
 	for _, n := range s.nodes {
 		s.assess(n, witnesses)
 	}
+	working := generic.Filter(s.nodes, func(n *steeredNode) bool { return n.works })
+	s.budget = max(1, numberOf(len(working)+len(s.down), &s.MaxUnavailable, 1))
 	s.failing = generic.Filter(s.outdated, func(n *steeredNode) bool {
 		return (!n.works || n.mayCrashAgain) && !n.isIgnored && !n.isJoining
 	})
