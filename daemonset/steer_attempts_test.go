@@ -46,3 +46,19 @@ func TestSteerTakesAPercentageOfTheNodesThatCount(t *testing.T) {
 		})
 	}
 }
+
+func TestSteerCountsEarlierAttemptsOnDeadNodes(t *testing.T) {
+	for name, attempt := range map[string]*corev1.Pod{
+		"the pod is being deleted":      pod("a", of("bad"), unready, createdAgo(30*time.Minute), deleted),
+		"the template is applied again": pod("a", unready, createdAgo(30*time.Minute)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleet := fleetWithOldPods("a", "b")
+			fleet.Revisions[1].CreationTimestamp.Time = now.Add(time.Second)
+			fleet.Now = now.Add(time.Minute)
+			down(fleet.Nodes[0])
+			fleet.Pods = pods(attempt, pod("b", old, running, unready))
+			wantSteer(t, fleet, 0, "node a is not ready")
+		})
+	}
+}

@@ -33,7 +33,7 @@ type steering struct {
 	down       []*steeredNode // count toward the first bound
 	unfinished []*steeredNode // count toward both bounds
 
-	failing      []*steeredNode // outdated, and down or between two crashes; the newest pod first
+	failing      []*steeredNode // down or between two crashes, but not unfinished; the newest pod first
 	firstFailing map[string]int // for each revision hash, its first index in failing
 }
 
@@ -52,7 +52,7 @@ type steeredNode struct {
 func (n *steeredNode) isOutdated() bool { return n.pod != nil && !n.pod.updated }
 
 func newestPodFirst(a, b *steeredNode) int {
-	return b.pod.CreationTimestamp.Compare(a.pod.CreationTimestamp.Time)
+	return b.pods[0].CreationTimestamp.Compare(a.pods[0].CreationTimestamp.Time)
 }
 
 // recordedRevision returns the highest revision, or nil if Kubernetes or the input is behind. It
@@ -112,13 +112,13 @@ func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision)
 	}
 	working := generic.Filter(s.nodes, func(n *steeredNode) bool { return n.works })
 	s.budget = max(1, numberOf(len(working)+len(s.down), &s.MaxUnavailable, 1))
-	s.failing = generic.Filter(s.outdated, func(n *steeredNode) bool {
-		return (!n.works || n.mayCrashAgain) && !n.isIgnored && !n.isJoining
+	s.failing = generic.Filter(s.nodes, func(n *steeredNode) bool {
+		return (!n.works || n.mayCrashAgain) && !n.isIgnored && !n.isJoining && len(n.pods) > 0 && !s.isReplacing(n)
 	})
 	slices.SortStableFunc(s.failing, newestPodFirst)
 	s.firstFailing = map[string]int{}
 	for i, n := range slices.Backward(s.failing) {
-		s.firstFailing[n.pod.Labels[hashLabel]] = i
+		s.firstFailing[n.pods[0].Labels[hashLabel]] = i
 	}
 	return s
 }
