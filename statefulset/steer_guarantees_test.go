@@ -58,6 +58,7 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 //
 // Exception: If the template changes again, an unfinished replacement counts only until its default
 // container has run for brokenAfter, and only for pods whose default container has run for longer.
+// With OrderedReady, it does not count while a pod with a lower ordinal is unavailable.
 //
 // Exception: Kubernetes uses the new template for each pod that it creates, also after an eviction.
 func TestGuaranteeSteerNoSpread(t *testing.T) {
@@ -134,6 +135,9 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // Exception: A pod whose readiness comes and goes without a crash never counts as broken. If such
 // pods keep more than maxUnavailable pods down, or pods of two StatefulSets, a person has to delete
 // them.
+//
+// Exception: If the kubelet limits the back-off to 10, 20, 40, 80 or 160 seconds, a pod that is ready
+// between its crashes may never count as broken. Unready pods that still run then wait for it.
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
 // with whenScaled: Delete each pod that is not ready.
