@@ -58,6 +58,9 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // Exception: A node that does not count as down has no unfinished replacement.
 //
 // Exception: Kubernetes uses the new template for each pod that it creates, also on a new node.
+//
+// Exception: An unfinished replacement of an earlier template counts only while its pod exists, and
+// not for a revision that has a newer failing pod.
 func TestGuaranteeSteerNoSpread(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:  "replaces all unready pods, as RollingUpdate does",

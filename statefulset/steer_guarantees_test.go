@@ -123,6 +123,8 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 // kubelet rejects or evicts it. Alert on the gauge of --steer to notice that.
 //
 // Exception: Nobody is asked if all pods have the new template, even if they fail.
+//
+// Exception: After a long pause, hold or veto, a person may be asked as soon as a pod is down.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
 	checkSteering(t, steerMutant{name: "never asks", mistake: droppingWaits(plan.WaitPerson)})
 }
@@ -141,6 +143,12 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
 // with whenScaled: Delete each pod that is not ready.
+//
+// Exception: Unready pods that still run wait for a held pod in which nothing runs, even in another
+// StatefulSet.
+//
+// Exception: If a liveness probe restarts a new pod that lacks its quorum, the replacement never
+// finishes. A person then has to delete the outdated pods in which a container still runs.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:    "lets a broken pod block its own fix",
