@@ -142,7 +142,8 @@ func (s steering) candidates() []*steeredNode {
 	if counted := generic.Without(nodes, func(n *steeredNode) bool { return n.isIgnored }); len(counted) > 0 {
 		nodes = counted
 	}
-	// Held nodes must not wait for a node that waits for them, because they have the earlier attempts.
+	// A node without a hold goes first, unless earlier attempts block it. Those attempts may be on
+	// held nodes, and both sides would then wait for each other.
 	goesFirst := func(n *steeredNode) bool { return n.Hold == "" && len(s.earlierAttempts(n)) < s.budget }
 	if slices.ContainsFunc(nodes, goesFirst) {
 		// A drain that has begun keeps its turn, because the other nodes may have to wait for it.

@@ -36,7 +36,10 @@ func TestSteerNamesTheHeldPodThatBlocksADrainedNode(t *testing.T) {
 func TestSteerTakesAPercentageOfTheNodesThatCount(t *testing.T) {
 	for name, uncounted := range map[string]func(*corev1.Node){
 		"joining": func(n *corev1.Node) { n.CreationTimestamp.Time = now },
-		"ignored": func(n *corev1.Node) { down(n); tainted(corev1.TaintNodeUnreachable, corev1.TaintEffectNoSchedule)(n) },
+		"ignored": func(n *corev1.Node) {
+			down(n)
+			tainted(corev1.TaintNodeUnreachable, corev1.TaintEffectNoSchedule)(n)
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fleet := fleetWithOldPods("a", "b")

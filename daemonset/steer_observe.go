@@ -113,7 +113,8 @@ func observeFleet(fleet Fleet, ds daemonSet, current *appsv1.ControllerRevision)
 	working := generic.Filter(s.nodes, func(n *steeredNode) bool { return n.works })
 	s.budget = max(1, numberOf(len(working)+len(s.down), &s.MaxUnavailable, 1))
 	s.failing = generic.Filter(s.nodes, func(n *steeredNode) bool {
-		return (!n.works || n.mayCrashAgain) && !n.isIgnored && !n.isJoining && len(n.pods) > 0 && !s.isReplacing(n)
+		hasFailingPod := len(n.pods) > 0 && (!n.works || n.mayCrashAgain)
+		return hasFailingPod && !n.isIgnored && !n.isJoining && !s.isReplacing(n)
 	})
 	slices.SortStableFunc(s.failing, newestPodFirst)
 	s.firstFailing = map[string]int{}

@@ -140,9 +140,9 @@ func (s steering) roomFor(pod member) int {
 }
 
 // findShortestRun returns the shortest run among the outdated pods that fail or are down. Pods that
-// have run for longer wait for that pod. It may be the unfinished replacement of an earlier template,
-// and each attempt at a fix would otherwise stop one more pod. A pod that has to wait for the others
-// does not count.
+// have run for longer wait for that pod, because it may be the unfinished replacement of an earlier
+// template. Otherwise each attempt at a fix would stop one more pod. A pod that has to wait for the
+// others does not count.
 func (s steering) findShortestRun() time.Duration {
 	shortest := s.brokenAfter
 	for _, z := range s.zones {

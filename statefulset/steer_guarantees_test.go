@@ -138,8 +138,8 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // pods keep more than maxUnavailable pods down, or pods of two StatefulSets, a person has to delete
 // them.
 //
-// Exception: If the kubelet limits the back-off to 10, 20, 40, 80 or 160 seconds, a pod that is ready
-// between its crashes may never count as broken. Unready pods that still run then wait for it.
+// Exception: If the kubelet limits the back-off to 10, 20, 40, 80 or 160 seconds, a pod that is
+// ready between its crashes may never count as broken. Unready pods that still run then wait for it.
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
 // with whenScaled: Delete each pod that is not ready.
