@@ -139,7 +139,8 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // them.
 //
 // Exception: If the kubelet limits the back-off to 10, 20, 40, 80 or 160 seconds, a pod that is
-// ready between its crashes may never count as broken. Unready pods that still run then wait for it.
+// ready between its crashes may never count as broken. Unready pods that still run then wait
+// for it.
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
 // with whenScaled: Delete each pod that is not ready.
