@@ -8,7 +8,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -117,10 +120,26 @@ func waitsAgain(p subject.Pod) bool {
 		(asksForSame || p.Cluster.Knows("Node") && len(p.Cluster.Scheduling().Fit(successor).Nodes()) == 0)
 }
 
-// usesUpBudget says that a DaemonSet updates no other pod because of one on a dead node.
-func usesUpBudget(workload plan.Object, found *finding.Finding) {
+// usesUpBudget says that a DaemonSet updates no other pod because of its pods on dead nodes. The
+// status does not count these pods, unless they tolerate the NoSchedule taint of such a node.
+//
+// The advice makes room for one more pod. If the limit has that room already, the update has
+// another obstacle, and a higher limit would only stop more pods that work.
+func usesUpBudget(cluster *subject.Cluster, workload plan.Object, found *finding.Finding) {
 	ds, ok := workload.(*appsv1.DaemonSet)
 	if !ok || found.Object.Kind != "Node" || isUpdated(ds) || objects.WorkloadOf(ds).IsOnDelete {
+		return
+	}
+	dead := sets.New(found.Object.Name)
+	for _, pod := range generic.Without(cluster.PodsOf(ds), pods.IsReady) {
+		if p := cluster.PodOf(ds, pod); cmp.Or(nodes.WhyNodeUnreachable(p), nodes.WhyNodeFails(p)) != nil {
+			dead.Insert(pod.Spec.NodeName)
+		}
+	}
+	update := generic.Deref(ds.Spec.UpdateStrategy.RollingUpdate, appsv1.RollingUpdateDaemonSet{})
+	limit, _ := intstr.GetScaledValueFromIntOrPercent(cmp.Or(update.MaxUnavailable, new(intstr.FromInt32(1))),
+		int(ds.Status.DesiredNumberScheduled), true)
+	if surges := limit == 0; surges || limit > len(dead) {
 		return
 	}
 	found.Add("the pod on that node counts against maxUnavailable")
@@ -129,7 +148,7 @@ func usesUpBudget(workload plan.Object, found *finding.Finding) {
 		Then(fix.ChangeSpec("patch", plan.RefTo(ds), "-p",
 			// The API server accepts only one of maxSurge and maxUnavailable.
 			fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"maxUnavailable":%d,"maxSurge":0}}}}`,
-				ds.Status.NumberUnavailable+1))).
+				len(dead)+1))).
 		Then(fix.Change("", "delete node %s", found.Object.Name).With("run this only if the machine will never come back"))
 }
 

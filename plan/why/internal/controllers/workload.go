@@ -114,7 +114,7 @@ func WhyPodsFail(w Workload) *finding.Finding {
 	w.Cluster.PodOf(w.Object, pod).AddHints(found)
 	addRetry(w.Cluster, pod, found)
 	keepsOldTemplate(w.Cluster, w.Object, pod, found)
-	usesUpBudget(w.Object, found)
+	usesUpBudget(w.Cluster, w.Object, found)
 	waitsForOtherPod := len(w.Waits) > 0 && w.Waits[0].Object.Name != pod.Name
 	if ds, ok := w.Object.(*appsv1.DaemonSet); ok && waitsForOtherPod && isUpdated(ds) {
 		ready, desired := serving(w.Cluster, ds)
