@@ -78,9 +78,11 @@ func statefulSetProgress(cluster *subject.Cluster, sts *appsv1.StatefulSet, wait
 	if wait.For == plan.WaitPodAvailable {
 		return words.Sentences("pod "+wait.Object.Name+" is ready", afterMinReady(sts))
 	}
-	ready, desired := len(generic.Filter(cluster.PodsOf(sts), pods.IsReady)), int(objects.Replicas(sts))
-	if ready > desired {
-		return "the StatefulSet still has to remove " + text.Count(ready-desired, "pod")
+	all, desired := cluster.PodsOf(sts), int(objects.Replicas(sts))
+	staying := generic.Filter(all, func(pod *corev1.Pod) bool { return isInRange(sts, pod.Name) })
+	ready := len(generic.Filter(staying, pods.IsReady))
+	if surplus := len(all) - len(staying); ready == desired && surplus > 0 {
+		return "the StatefulSet still has to remove " + text.Count(surplus, "pod")
 	}
 	return fmt.Sprintf("%d of %d pods are ready", ready, desired)
 }
