@@ -116,10 +116,19 @@ func IsUnreachable(node *corev1.Node) bool {
 	return objects.NodeCondition(node, corev1.NodeReady).Status == corev1.ConditionUnknown
 }
 
-// WhyNodeUnreachable says that the kubelet of a pod has stopped reporting.
+// WhyNodeUnreachable says that the kubelet of a pod has stopped reporting, or that its node was
+// deleted. The status of such a pod is out of date.
 func WhyNodeUnreachable(p subject.Pod) *finding.Finding {
 	if p.DeletionTimestamp == nil && (pods.IsReady(p.Pod) || pods.IsFinished(p.Pod)) {
 		return nil
+	}
+	hadNode := p.Status.StartTime != nil && p.Spec.NodeName != "" && p.Spec.NodeName != subject.UnknownNode
+	if hadNode && p.Node() == nil && p.Cluster.HasAll("Node") && p.DeletionTimestamp == nil {
+		return &finding.Finding{
+			Reason:    reasons.NodeNotFound,
+			Cause:     fmt.Sprintf("node %s no longer exists, so Kubernetes is about to delete the pod", p.Spec.NodeName),
+			Transient: true,
+		}
 	}
 	found := WhyKubeletSilent(p.Cluster, p.Spec.NodeName)
 	if found == nil {
@@ -168,7 +177,7 @@ func WhyNodeFails(p subject.Pod) *finding.Finding {
 		return found
 	case p.IsYoung() || p.Spec.NodeName == "" || p.Spec.NodeName == subject.UnknownNode || !p.Cluster.Knows("Node"):
 		return nil
-	case p.Status.StartTime != nil && !p.Cluster.HasAll("Node"): // a kubelet has seen the pod, and a dump may lack nodes
+	case p.Status.StartTime != nil: // a kubelet has seen the pod, and a dump may lack nodes
 		return nil
 	}
 	return &finding.Finding{
