@@ -47,6 +47,13 @@ func TestKnownHistories(t *testing.T) {
 		"Deployment, a class appears, create the claim, needs a claim",
 		"Job, 20s, a pod is evicted", // another one tries again
 		"CronJob, needs an SSD",      // the run that has just started is not like the next
+		"DaemonSet, needs a claim",
+		"Deployment, needs a claim",
+		"StatefulSet, scale down, a pod turns unready", // the scale-down waits for that pod
+		"DaemonSet, a node dies, tolerates it",         // the status does not count the dead node
+		"DaemonSet, a node dies, 12m, needs 9 CPUs",
+		"DaemonSet, needs 3 CPUs, a node dies",
+		"StatefulSet, a pod turns unready, 12m, a node is removed",
 	} {
 		if err := play(strings.Split(line, ", ")); err != nil {
 			t.Errorf("%q\n%v", line, err)

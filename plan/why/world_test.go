@@ -57,7 +57,13 @@ func template(restart corev1.RestartPolicy) corev1.PodTemplateSpec {
 // newWorld returns a cluster in which a workload of the kind has been running for an hour. A Job
 // has just been created.
 func newWorld(kind string) (*world, error) {
-	w := &world{Cluster: sim.New(sim.Options{Nodes: 3}), kind: kind}
+	w := &world{kind: kind}
+	exists := func(ref plan.Ref) bool { // by default, the simulation assumes that a Secret exists
+		state := w.State()
+		_, err := state.Get(ref)
+		return err == nil
+	}
+	w.Cluster = sim.New(sim.Options{Nodes: 3, Exists: exists})
 	for _, node := range sim.List[*corev1.Node](w.Cluster, "") {
 		node.Status.Allocatable = corev1.ResourceList{"cpu": resource.MustParse("4"), "pods": resource.MustParse("110")}
 		if _, err := w.UpdateStatus(node); err != nil {
@@ -118,7 +124,9 @@ func (w *world) snapshot() *snapshot.Cluster {
 	for _, event := range w.events() {
 		all = append(all, event)
 	}
-	return snapshot.New(w.Now(), all...).WithAll(append(state.Kinds(), "StorageClass")...)
+	// An empty list is complete, too. Without the list, a forecast assumes that a claim exists.
+	complete := append(state.Kinds(), "PersistentVolumeClaim", "Secret", "StorageClass")
+	return snapshot.New(w.Now(), all...).WithAll(complete...)
 }
 
 // events returns those that the API server still has. It keeps them for an hour. If an
@@ -170,7 +178,7 @@ func (w *world) unfinished() resource.Quantity {
 // there.
 func (w *world) obstacle() string {
 	workload := w.workload()
-	desired, ready := 3, 0
+	desired, active, ready := 3, 0, 0
 	switch workload := workload.(type) {
 	case *batchv1.Job:
 		if !workloads.Status(workload).Done {
@@ -191,9 +199,11 @@ func (w *world) obstacle() string {
 	current := workloads.Template(workload)
 	isUnwanted := func(pod *corev1.Pod) bool { return false }
 	if w.kind == "DaemonSet" { // a pod stays where a new one would not go
+		spec := current.Spec
+		spec.Tolerations = nodematch.DaemonTolerations(&spec) // a dead node gets no new pod
 		isOther := func(node *corev1.Node) bool {
-			taint := nodematch.Untolerated(&current.Spec, node, corev1.TaintEffectNoSchedule)
-			return taint != nil && taint.Key == "gpu" || !nodematch.SelectsNode(&current.Spec, node)
+			taint := nodematch.Untolerated(&spec, node, corev1.TaintEffectNoSchedule)
+			return taint != nil || !nodematch.SelectsNode(&spec, node)
 		}
 		wanted := slices.DeleteFunc(sim.List[*corev1.Node](w.Cluster, ""), isOther)
 		isUnwanted = func(pod *corev1.Pod) bool {
@@ -212,11 +222,15 @@ func (w *world) obstacle() string {
 		case !reflect.DeepEqual(needs(&pod.Spec), needs(&current.Spec)) || pod.Annotations[restarted] != current.Annotations[restarted]:
 			return fmt.Sprintf("%s is old", pod.Name)
 		case pods.IsReady(pod):
+			active++
 			ready++
+		default:
+			active++
 		}
 	}
-	if ready != desired {
-		return fmt.Sprintf("%d of %d pods are ready", ready, desired)
+	// A ready pod that a scale-down has yet to delete does not replace a pod that is not ready.
+	if ready != desired || active != desired {
+		return fmt.Sprintf("%d of %d pods are ready, and %d are desired", ready, active, desired)
 	}
 	return ""
 }
