@@ -51,7 +51,7 @@ func commandIn(line string) (command string, found bool) {
 // Parse reads a script. name is the file name for error messages.
 func Parse(name, text string) (*Script, error) {
 	// Editors add a byte order mark, and web pages have no-break spaces.
-	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\r\n", "\n").Replace(text)
+	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ").Replace(text)
 	s := &Script{name: name}
 	var output []string // behind the last command
 	finish := func() {
@@ -66,6 +66,9 @@ func Parse(name, text string) (*Script, error) {
 		s.end, output = append(s.end, output[end:]...), nil
 	}
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight(line, "\r")
+	}
 	for at := 0; at < len(lines); at++ {
 		line := lines[at]
 		command, isCommand := commandIn(line)
@@ -116,7 +119,7 @@ func (s *Script) String() string {
 func (step step) session(command, output string) string {
 	lines := append(slices.Clip(step.before), prompt+command)
 	for line := range strings.Lines(step.input) {
-		lines = append(lines, strings.TrimRight(more+line, " \n"))
+		lines = append(lines, strings.TrimRight(more+line, " \r\n"))
 	}
 	if output = strings.TrimRight(output, "\n"); output != "" {
 		lines = append(lines, output)

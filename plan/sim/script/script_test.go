@@ -178,6 +178,8 @@ func TestDoc(t *testing.T) {
 
 func FuzzParse(f *testing.F) {
 	f.Add("# Two pods.\n$ kubectl create -f - \\\n  -n x\n> a: b\nweb created\n\n# The end.\n")
+	f.Add("#0\r")
+	f.Add("$ a\r\r\n> b\r \n")
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := script.Parse("test.txt", text)
 		if err != nil {
