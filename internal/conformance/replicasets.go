@@ -84,8 +84,16 @@ func deploymentFacts(at snapshot, c comparison) (facts []string) {
 		facts = append(facts, "the progress deadline has passed")
 	}
 	total := int32(0)
+	isScaled := map[bool]bool{}
 	for _, obj := range at.List("ReplicaSet") {
-		total += *obj.(*appsv1.ReplicaSet).Spec.Replicas
+		rs := obj.(*appsv1.ReplicaSet)
+		total += *rs.Spec.Replicas
+		if desired, ok := recorded(rs, "desired-replicas"); ok && *rs.Spec.Replicas > 0 {
+			isScaled[desired == *d.Spec.Replicas] = true
+		}
+	}
+	if isScaled[true] && isScaled[false] {
+		facts = append(facts, "only some ReplicaSets are scaled already")
 	}
 	for _, obj := range at.List("ReplicaSet") {
 		rs := obj.(*appsv1.ReplicaSet)
