@@ -59,6 +59,9 @@ func assess(zones []*zone, now time.Time, maxUnavailable int, brokenAfter time.D
 	for _, z := range zones {
 		z.unfinished.withoutPod = z.creatable()
 		for i, pod := range z.found.replicas {
+			if pods.IsFinished(pod.Pod) && z.isStranded(pod) {
+				continue // Kubernetes replaces it only after the repair of a lower ordinal
+			}
 			// A pod that is not ready and has a DisruptionTarget must not wait for itself.
 			if !pods.IsActive(pod.Pod) || pod.ready && pods.IsDisrupted(pod.Pod) {
 				z.unfinished.withoutPod++

@@ -176,7 +176,7 @@ func Steer(app Application) (plan.Result, error) {
 	case len(errs) > 0:
 		return plan.Result{}, errs.ToAggregate()
 	case !s.isUpdating:
-		return s.waits(), nil
+		return s.waits(s.waitForLastOldPod()), nil
 	case app.Pause != "":
 		return s.waits(s.waitForResume(app.Pause)), nil
 	}

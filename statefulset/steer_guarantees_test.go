@@ -54,7 +54,7 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // wait for a quorum. So a template that only stays unready spreads slowly to pods that are down.
 //
 // Exception: An updated pod that is older than the outdated pod does not count, such as the survivor
-// in a rollback. Nor does a missing pod that OrderedReady cannot create yet.
+// in a rollback. Nor does a missing or finished pod that OrderedReady cannot replace yet.
 //
 // Exception: If the template changes again, an unfinished replacement counts only until its default
 // container has run for brokenAfter, and only for pods whose default container has run for longer.
@@ -278,6 +278,9 @@ func TestGuaranteeSteerComesBack(t *testing.T) {
 //
 // Exception: Steering cannot see that Kubernetes has failed to update a claim, or a scale-down that
 // begins and is canceled between its read and its deletion.
+//
+// Exception: If whenScaled changes to Retain while a pod still owns its claims, steering may delete
+// that pod, and its claims with it.
 func TestGuaranteeSteerClaims(t *testing.T) {
 	scope := steeredScope{pods: "ooo", ordered: true, hasClaims: true, troubles: ofPods}
 	checkSteering(t, steerMutant{

@@ -61,6 +61,23 @@ func (s steering) waitForPerson() plan.Result {
 	return s.askAbout(cause)
 }
 
+// waitForLastOldPod asks for help if no pod is left to delete, but an old pod does not terminate.
+func (s steering) waitForLastOldPod() (result plan.Result) {
+	for _, z := range s.zones {
+		for _, pod := range z.found.replicas {
+			if pod.DeletionTimestamp == nil || z.isUpdated(pod) {
+				continue
+			}
+			at := pod.DeletionTimestamp.Add(s.brokenAfter)
+			if !at.After(s.now) {
+				return s.askAbout(pod)
+			}
+			result.Wake = plan.Earliest(result.Wake, at)
+		}
+	}
+	return result
+}
+
 // deadline returns when the update has made no step for longer than all timers of a pod together.
 // A pod that keeps failing and recovering resets those timers, so they may never expire. The time is
 // zero if no object shows since when the update could have made a step.
