@@ -123,7 +123,7 @@ func Steer(fleet Fleet) (plan.Result, error) {
 	s := observeFleet(fleet, ds, current)
 	switch {
 	case len(s.outdated) == 0:
-		return s.waits(), nil
+		return plan.Assemble(s.waitForLastPods(), s.waits()), nil
 	case s.Pause != "":
 		paused := waitFor(plan.WaitPaused, ds.DaemonSet, "the update is paused: %s", s.Pause)
 		return plan.Assemble(only(paused), s.waits()), nil

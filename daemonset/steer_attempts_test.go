@@ -65,3 +65,17 @@ func TestSteerCountsEarlierAttemptsOnDeadNodes(t *testing.T) {
 		})
 	}
 }
+
+func TestSteerAsksAboutTheLastOutdatedPod(t *testing.T) {
+	for name, last := range map[string][]*corev1.Pod{
+		"it does not terminate":            pods(pod("b", old, deleted)),
+		"its duplicate does not terminate": pods(pod("b", old), pod("b", named("twin"), deleted)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleet := fleetWithOldPods("a", "b")
+			fleet.Pods = append(last, pod("a"))
+			fleet.Now = now.Add(time.Hour)
+			wantSteer(t, fleet, 0, "the update has stalled: pod pod-b")
+		})
+	}
+}

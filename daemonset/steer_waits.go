@@ -110,6 +110,22 @@ func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 	return only(s.askAbout(stuck[max(0, slices.IndexFunc(stuck, s.isReplacing))]))
 }
 
+// waitForLastPods asks for help when no pod is left to delete, but an outdated pod does not go away.
+func (s steering) waitForLastPods() (result plan.Result) {
+	isOld := func(p daemonPod) bool { return !p.updated }
+	for _, n := range s.nodes {
+		if s.Pause != "" || !slices.ContainsFunc(n.pods, isOld) {
+			continue
+		}
+		if at := s.stuckAt(n); at.After(s.Now) {
+			result.Wake = plan.Earliest(result.Wake, at)
+		} else if !at.IsZero() {
+			return only(s.askAbout(n))
+		}
+	}
+	return result
+}
+
 // deadline returns when the update has made no step for too long. Pods that keep failing and
 // recovering never reach stuckAt. The time is zero if no object shows since when a step was possible.
 func (s steering) deadline() time.Time {
@@ -176,10 +192,11 @@ func (s steering) lacksPodSince() time.Time {
 // askAbout tells a person what to do about a node that blocks the update.
 func (s steering) askAbout(n *steeredNode) plan.Wait {
 	kubectl := "kubectl -n " + cmp.Or(s.DaemonSet.Namespace, "default")
-	pod := s.outdated[0].pod // hosts rely on a WaitPerson to name a pod that exists
-	if len(n.pods) > 0 {
-		pod = &n.pods[0]
+	named := n
+	if len(n.pods) == 0 {
+		named = s.outdated[0] // hosts rely on a WaitPerson to name a pod that exists
 	}
+	pod := &named.pods[0]
 	_, isNotReady := n.downSince()
 	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
 	switch {
