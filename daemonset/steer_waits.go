@@ -164,8 +164,13 @@ func (s steering) stuckAt(n *steeredNode) time.Time {
 		since = s.began
 	case len(n.pods) == 0:
 		since = s.lacksPodSince()
-	case n.pod == nil:
-		since = lastStep(n.pods[0])
+	case n.pod == nil: // an old pod may only just have failed, or got a duplicate
+		for _, p := range n.pods {
+			since = pods.Latest(since, lastStep(p))
+			if p.DeletionTimestamp == nil && pods.IsFinished(p.Pod) {
+				since = pods.Latest(since, pods.DownSince(p.Pod))
+			}
+		}
 	case !n.pod.ready:
 		since = pods.DownSince(n.pod.Pod)
 	}
