@@ -98,3 +98,19 @@ func TestSteerGivesKubernetesTimeToDeleteAPod(t *testing.T) {
 		})
 	}
 }
+
+func TestSteerCountsADeadNodeWithAnotherTaint(t *testing.T) {
+	for name, test := range map[string]struct {
+		taint func(*corev1.Node)
+		left  []*corev1.Pod
+	}{
+		"its pod cannot terminate": {tainted("repair", corev1.TaintEffectNoExecute), pods(pod("a", deleted))},
+		"it has shut down":         {tainted("node.cloudprovider.kubernetes.io/shutdown", corev1.TaintEffectNoSchedule), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleet := fleetWithOldPods("a", "b")
+			fleet.Nodes[0], fleet.Pods = node("a", down, test.taint), append(test.left, pod("b", old))
+			wantSteer(t, fleet, 0, "node a is not ready")
+		})
+	}
+}

@@ -186,7 +186,10 @@ func newestAvailable(nodes []*steeredNode) []*daemonNode {
 }
 
 // failureTaints are the taints with which Kubernetes keeps new daemon pods off a failed node.
-var failureTaints = []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable, corev1.TaintNodeNetworkUnavailable}
+var failureTaints = []string{
+	corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable, corev1.TaintNodeNetworkUnavailable,
+	"node.cloudprovider.kubernetes.io/shutdown",
+}
 
 // belongsToFleet reports whether the node keeps a pod, or would get one if it had not failed.
 // Kubernetes does not count a failed node as desired, but the update may have caused the failure.
@@ -197,9 +200,11 @@ func (n *daemonNode) belongsToFleet(template *corev1.PodSpec) bool {
 	case n.shouldRun, n.shouldContinue && len(n.pods) > 0:
 		return true
 	}
+	_, isNotReady := n.downSince()
+	isPodStuck := isNotReady && len(n.pods) > 0 // no taint removes a pod from a dead node
 	recovered := *n.node
 	recovered.Spec.Taints = generic.Without(recovered.Spec.Taints, func(taint corev1.Taint) bool {
-		return slices.Contains(failureTaints, taint.Key)
+		return isPodStuck || slices.Contains(failureTaints, taint.Key)
 	})
 	return checkNode(template, &recovered).ShouldRun
 }
