@@ -61,6 +61,8 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 //
 // Exception: An unfinished replacement of an earlier template counts only while its pod exists, and
 // not for a revision that has a newer failing pod.
+//
+// Exception: A new pod or its node can fail before the cache shows it.
 func TestGuaranteeSteerNoSpread(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:  "replaces all unready pods, as RollingUpdate does",
@@ -121,6 +123,9 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 // Exception: Each new pod has to become ready by itself. If maxUnavailable new pods do not fit on
 // their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
 // maxUnavailable then.
+//
+// Exception: As in Kubernetes, a pod counts as updated if its label pod-template-generation matches.
+// A new DaemonSet starts at 1, so it may keep the pods that it adopts. Use kubectl rollout restart.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "never asks to be called again",
@@ -148,6 +153,9 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 // Exception: If Kubernetes does not write the status, the plan only waits for the controller. The
 // same holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields
 // or the status changes every minute.
+//
+// Exception: --steer does not see an adopted pod without the label controller-revision-hash. It
+// reports that the node has no pod, and waits until you delete that pod.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:  "waits for a day",
