@@ -18,6 +18,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"runtime/debug"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -41,6 +42,7 @@ func Main(m *testing.M) {
 		_ = seed.Set(fmt.Sprint(rand.Uint32())) // a World repeats its run after a failure
 		fmt.Printf("-rapid.seed=%s\n", seed)
 	}
+	debug.SetGCPercent(400) // the heap is small, so the default spends much CPU on collections
 	os.Exit(m.Run())
 }
 
