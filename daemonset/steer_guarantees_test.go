@@ -124,8 +124,9 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 // their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
 // maxUnavailable then.
 //
-// Exception: As in Kubernetes, a pod counts as updated if its label pod-template-generation matches.
-// A new DaemonSet starts at 1, so it may keep the pods that it adopts. Use kubectl rollout restart.
+// Exception: As in Kubernetes, a pod counts as updated if its label pod-template-generation
+// matches. A new DaemonSet starts at 1, so it may keep the pods that it adopts. Use kubectl rollout
+// restart.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "never asks to be called again",

@@ -110,7 +110,7 @@ func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 	return only(s.askAbout(stuck[max(0, slices.IndexFunc(stuck, s.isReplacing))]))
 }
 
-// waitForLastPods asks for help when no pod is left to delete, but an outdated pod does not go away.
+// waitForLastPods asks for help if no pod is left to delete, but an outdated pod does not go away.
 func (s steering) waitForLastPods() (result plan.Result) {
 	isOld := func(p daemonPod) bool { return !p.updated }
 	for _, n := range s.nodes {
