@@ -15,9 +15,13 @@ import (
 )
 
 // withoutRefused leaves out the orphans whose adoption the API server refused. The Job continues
-// without these pods.
+// without these pods. But it waits for a success that it has yet to count, as Kubernetes does.
+// Otherwise it would repeat that work, or fail an index that has succeeded.
 func withoutRefused(orphans []pod, undone []plan.Undone) []pod {
-	return generic.Without(orphans, func(p pod) bool { return plan.IsRefused(p, undone) })
+	return generic.Without(orphans, func(p pod) bool {
+		isUncountedSuccess := p.tracked && p.Status.Phase == corev1.PodSucceeded
+		return plan.IsRefused(p, undone) && !isUncountedSuccess
+	})
 }
 
 // adopt makes the Job the controller of orphans. An active pod gets the finalizer, so that the Job

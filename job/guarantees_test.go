@@ -21,9 +21,6 @@ var world = plannertest.NewWorld(plannertest.Troubled(plannertest.Subjects["Job"
 //
 // Exception: Adopted pods can exceed the limit until a later plan removes them.
 //
-// Exception: If the API server refuses the adoption of a pod that has succeeded, that pod is no
-// completion, and its work is done again.
-//
 // See jobParallelism in ../plan/plantest/job_guarantees.go.
 func TestGuaranteeParallelism(t *testing.T) {
 	world.Check(t, plannertest.Mutant{

@@ -113,11 +113,11 @@ func TestPlan(t *testing.T) {
 		{name: "pods are created although an adoption is refused", job: train(desires(1, 1)), pods: []*corev1.Pod{pod("a", orphan)}, undone: []plan.Undone{refusedAdoption},
 			want: []string{create}},
 		{
-			name:   "a success does not count while its adoption is refused",
+			name:   "the Job waits for the adoption of a success that it has not counted",
 			job:    train(desires(1, 1)),
 			pods:   []*corev1.Pod{pod("a", orphan, succeeded)},
 			undone: []plan.Undone{refusedAdoption},
-			want:   []string{create},
+			want:   []string{"update Pod default/a: metadata.ownerReferences +Job/train"},
 		},
 		{name: "the adoption is tried again when there is nothing else to do", job: train(desires(1, 1)), pods: []*corev1.Pod{pod("a", orphan), pod("b")},
 			undone: []plan.Undone{refusedAdoption}, want: []string{adopt("a")}},

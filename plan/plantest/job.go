@@ -139,7 +139,6 @@ type jobPods struct {
 	// counts indexes.
 	succeeded, failed int
 	indexes           map[int]bool
-	succeededOrphans  int
 	failWithJob       int // active pods that fail if the Job fails
 }
 
@@ -167,9 +166,6 @@ func countJobPods(s Snapshot) jobPods {
 			continue
 		case isOrphan:
 			count.orphans++
-			if pod.Status.Phase == corev1.PodSucceeded {
-				count.succeededOrphans++
-			}
 		case !controlled:
 			continue
 		}

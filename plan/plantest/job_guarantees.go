@@ -59,7 +59,6 @@ func jobBounds(s Snapshot, result workloads.Result) error {
 
 func jobParallelism(had, has jobPods) error {
 	existing := len(had.active) + had.orphans
-	had.succeeded = max(0, had.succeeded-had.succeededOrphans) // their adoption may have been refused
 	if most := max(existing, had.desired()); len(has.active) > most {
 		return fmt.Errorf("%d pods are active, and no more than %d may", len(has.active), most)
 	}
