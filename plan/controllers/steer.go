@@ -24,7 +24,8 @@ type Application struct {
 	StatefulSets []string
 	// Facts says what only the application knows about a pod. One call of Steer may call it twice
 	// for a pod. If it asks the pod, use a short timeout, and report a pod that does not answer as
-	// Unknown. It must not change the pod.
+	// Unknown. It must not change the pod. A pod that anybody writes while Facts runs is deleted only
+	// in a later call.
 	Facts          func(*corev1.Pod) statefulset.PodFacts
 	MaxUnavailable int
 	BrokenAfter    time.Duration
@@ -151,7 +152,7 @@ func nextStep(ctx context.Context, clients Clients, first, live readSets) (steer
 	limited, cancel := context.WithTimeout(ctx, cacheTimeout)
 	defer cancel()
 	next, err := planStep(limited, first, clients.GetClient())
-	if err == nil && !slices.ContainsFunc(next.Actions, needsLiveRead) {
+	if err == nil && !slices.ContainsFunc(next.Actions, needsLiveRead) && !next.endsBeforeStatus() {
 		return next, nil
 	}
 	return planStep(ctx, live, clients.GetAPIReader())
@@ -166,6 +167,15 @@ const cacheTimeout = 5 * time.Second
 func needsLiveRead(action plan.Action) bool {
 	wait, _ := action.(plan.Wait)
 	return hasConsequences(action) || wait.For == plan.WaitController
+}
+
+// endsBeforeStatus reports whether the plan is empty although a status does not count all pods as
+// updated and available. After a rollback, the cache may still show a pod that has been replaced.
+func (s steeringStep) endsBeforeStatus() bool {
+	return len(s.Actions) == 0 && slices.ContainsFunc(s.app.StatefulSets, func(set *appsv1.StatefulSet) bool {
+		desired, status := set.Spec.Replicas, set.Status
+		return desired == nil || status.UpdatedReplicas != *desired || status.AvailableReplicas != *desired
+	})
 }
 
 // hasConsequences reports whether an action deletes a pod, or may start a switchover.

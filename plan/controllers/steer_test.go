@@ -35,6 +35,8 @@ func storeOf(letters string) client.WithWatch {
 	set.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
 	set.Spec.PodManagementPolicy = appsv1.ParallelPodManagement
 	set.Status = appsv1.StatefulSetStatus{ObservedGeneration: 1, UpdateRevision: "n"}
+	set.Status.UpdatedReplicas = int32(strings.Count(letters, "n"))
+	set.Status.AvailableReplicas = int32(len(letters) - strings.Count(letters, "-"))
 	store := fake.NewClientBuilder().WithObjects(set)
 	for i, letter := range strings.Split(letters, "") {
 		if letter == "-" {
@@ -109,6 +111,7 @@ func TestSteerTrustsNoCache(t *testing.T) {
 		"the turn of the leader has come": {cached: "nnL", live: "nnL", remaining: "012", held: "db-2: it leads"},
 		"a follower has just gone":        {cached: "nnL", live: "-nL", remaining: "12"},
 		"the cache hides the pods":        {cached: "---", live: "onn", remaining: "12"},
+		"the cache lacks a bad release":   {cached: "nnn", live: "nno", remaining: "01"},
 		"all pods are updated":            {cached: "nnn", live: "nnn", remaining: "012", done: true},
 	} {
 		clients := withCache(test.cached, test.live)
