@@ -150,6 +150,9 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 //
 // Exception: If a liveness probe restarts a new pod that lacks its quorum, the replacement never
 // finishes. A person then has to delete the outdated pods in which a container still runs.
+//
+// Exception: With Facts, a pod is deleted only if nobody has written it since Facts was asked. So a
+// pod that is written during each round of questions stops the update, and nobody is asked.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:    "lets a broken pod block its own fix",
@@ -266,6 +269,9 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 }
 
 // With OrderedReady, steering deletes no pod while a pod with a lower ordinal is unavailable.
+//
+// Exception: With a maxUnavailable above 1, one plan can delete several pods. If the lowest of them
+// does not come back, the others stay missing, too.
 func TestGuaranteeSteerComesBack(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name:    "ignores OrderedReady",
