@@ -29,7 +29,7 @@ func TestGuaranteeMaxPods(t *testing.T) {
 	})
 }
 
-// A ReplicaSet deletes no pod if fewer than spec.replicas pods would remain.
+// A ReplicaSet deletes a pod only if at least spec.replicas pods remain.
 //
 // See replicaSetMinPods in ../plan/plantest/replicaset_guarantees.go.
 func TestGuaranteeMinPods(t *testing.T) {

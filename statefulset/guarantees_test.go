@@ -155,8 +155,8 @@ func TestGuaranteeHold(t *testing.T) {
 // A held surplus pod that is evicted or lost keeps its claims, even with whenScaled: Delete, and
 // even if it loses its label while it terminates.
 //
-// Exception: One plan gives a surplus pod its claims, and the next plan deletes the pod. If the pod
-// gets the label and is lost between these two plans, its claims are lost, too.
+// Exception: One plan makes a surplus pod the owner of its claims, and the next plan deletes the
+// pod. If the pod gets the label and is lost between these two plans, its claims are lost, too.
 //
 // See heldPodsKeepTheirClaims in policies_properties_test.go.
 func TestGuaranteeHeldClaims(t *testing.T) {

@@ -175,8 +175,9 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 
 // A leader is deleted only when all other pods are updated and working.
 //
-// Exception: A leader that is not ready but still runs is deleted after brokenAfter, as the last of
-// such pods that Kubernetes would create again. A leader in which nothing runs is like any other pod.
+// Exception: A leader that is not ready but still runs is deleted after brokenAfter. Other pods in
+// that state go first, if Kubernetes would create them again. A leader in which nothing runs is like
+// any other pod.
 //
 // Exception: Several leaders are replaced in the usual order, after all other pods.
 //
@@ -240,7 +241,7 @@ func TestGuaranteeSteerMembers(t *testing.T) {
 	})
 }
 
-// Steering deletes no working pod against a veto, and the veto sees each pod that is down, missing or
+// Steering deletes no working pod that Veto protects, and Veto sees each pod that is down, missing or
 // deleted by the same plan.
 func TestGuaranteeSteerVeto(t *testing.T) {
 	checkSteering(t, steerMutant{
