@@ -114,3 +114,21 @@ func TestSteerCountsADeadNodeWithAnotherTaint(t *testing.T) {
 		})
 	}
 }
+
+func TestSteerWakesWhenAnEarlierAttemptHasOutlivedItsCrash(t *testing.T) {
+	hasCrashed := func(p *corev1.Pod) {
+		running(p)
+		c := &p.Status.ContainerStatuses[0]
+		c.State.Running.StartedAt.Time = now
+		c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1}
+	}
+	fleet := fleetWithOldPods("a", "b")
+	fleet.Pods = pods(pod("a", of("bad"), hasCrashed, createdAgo(time.Minute)), pod("b", old, running, unready))
+	wantSteer(t, fleet, 0, "pod-b")
+	result, _ := daemonset.Steer(fleet)
+	if want := now.Add(time.Minute); !result.Wake.Equal(want) {
+		t.Errorf("Wake is %v, want %v", result.Wake, want)
+	}
+	fleet.Now = now.Add(time.Minute)
+	wantSteer(t, fleet, 1, "delete Pod default/pod-b")
+}

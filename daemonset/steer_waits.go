@@ -32,6 +32,9 @@ func (s steering) waits() (result plan.Result) {
 		if n.OutOfService || n.isOutdated() && n.Hold != "" {
 			wakeAt(s.Now.Add(factsPeriod))
 		}
+		if n.mayCrashAgain && n.isOutdated() { // until then, it may count as an earlier attempt
+			wakeAt(steadyAt(n.pod))
+		}
 		if hasToStay := n.isOutdated() && (n.isJoining || !n.getsNewPod); n.works && !hasToStay {
 			continue
 		}
