@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/daemonset"
@@ -131,4 +132,14 @@ func TestSteerWakesWhenAnEarlierAttemptHasOutlivedItsCrash(t *testing.T) {
 	}
 	fleet.Now = now.Add(time.Minute)
 	wantSteer(t, fleet, 1, "delete Pod default/pod-b")
+}
+
+func TestSteerAsksAboutAnIgnoredNodeThatKeepsChanging(t *testing.T) {
+	fleet := fleetWithOldPods("a", "b")
+	fleet.IgnoreDownNodes, fleet.Now = true, now.Add(time.Hour)
+	fleet.DaemonSet.ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: now}}}
+	fleet.Pods = pods(pod("a", createdAgo(0)), pod("b", old, unready))
+	down(fleet.Nodes[1])
+	fleet.Nodes[1].Status.Conditions[0].LastTransitionTime.Time = fleet.Now // from False to Unknown
+	wantSteer(t, fleet, 0, "the update has stalled: node b is not ready")
 }

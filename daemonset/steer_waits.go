@@ -105,10 +105,15 @@ func (s steering) waitForPerson(candidates []*steeredNode) plan.Result {
 		}
 	}
 	if len(stuck) < enough {
+		if stuck = s.down; len(stuck) == 0 && len(candidates) == 0 {
+			stuck = s.outdated // an ignored node is not down, but keeps the update from finishing
+		}
+		if len(stuck) == 0 {
+			return plan.Result{Wake: wake}
+		}
 		if at := s.deadline(); at.IsZero() || at.After(s.Now) {
 			return plan.Result{Wake: plan.Earliest(wake, at)}
 		}
-		stuck = s.down
 	}
 	return only(s.askAbout(stuck[max(0, slices.IndexFunc(stuck, s.isReplacing))]))
 }
@@ -133,7 +138,7 @@ func (s steering) waitForLastPods() (result plan.Result) {
 // recovering never reach stuckAt. The time is zero if no object shows since when a step was possible.
 func (s steering) deadline() time.Time {
 	edited := pods.LastWrite(s.DaemonSet, "")
-	if edited.IsZero() || len(s.down) == 0 {
+	if edited.IsZero() {
 		return time.Time{}
 	}
 	step := pods.LongestStep(s.BrokenAfter, time.Duration(s.DaemonSet.Spec.MinReadySeconds)*time.Second)
