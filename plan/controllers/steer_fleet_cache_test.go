@@ -80,6 +80,10 @@ func TestSteerDaemonSetTrustsNoStaleCache(t *testing.T) {
 		"a new template":          func(f *staleFleet) { f.cached.DaemonSet.Generation-- },
 		"a changed annotation":    func(f *staleFleet) { f.cached.DaemonSet.Annotations = map[string]string{"a": "b"} },
 		"the end of a node label": func(f *staleFleet) { f.cached.Nodes[1].Labels = map[string]string{"drained": ""} },
+		"the end of a node label, while the pod is not scheduled": func(f *staleFleet) {
+			f.cached.Nodes[1].Labels = map[string]string{"drained": ""}
+			f.cached.Pods[1].Spec = daemonset.NewPod(f.cached.DaemonSet, "b").Spec
+		},
 	} {
 		f := newStaleFleet()
 		if happen(f); f.deletes(1) {
