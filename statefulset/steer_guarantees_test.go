@@ -122,7 +122,8 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 // Exception: Nobody is asked while Kubernetes creates a pod again and again, for example because the
 // kubelet rejects or evicts it. Alert on the gauge of --steer to notice that.
 //
-// Exception: Nobody is asked if all pods have the new template, even if they fail.
+// Exception: Nobody is asked if all pods have the new template, even if they fail. Finished and
+// surplus pods do not count, because steering does not delete them.
 //
 // Exception: After a long pause, hold or veto, a person may be asked as soon as a pod is down.
 func TestGuaranteeSteerStallAsks(t *testing.T) {

@@ -82,6 +82,9 @@ func TestSteerExplainsItself(t *testing.T) {
 				app.MaxUnavailable = 2
 			},
 			want: "rollout undo statefulset/a"},
+		{name: "nobody is asked if the last old pod has finished", pods: "Wf",
+			edit: func(app input) { *app = application("Wf") },
+			want: "wait: pod a-0 is not ready yet"},
 		{name: "a pod that is refused", pods: "oo-", edit: countedAnHourAgo(2),
 			want: "kubectl -n default describe statefulset a"},
 		{name: "a pod that has just terminated", pods: "oo-", edit: countedAnHourAgo(3),
