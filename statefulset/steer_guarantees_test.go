@@ -112,8 +112,9 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 //
 // Exception: A pause, a hold and a veto have Waits of their own, and never expire.
 //
-// Exception: If Kubernetes does not write the status, the plan only waits for the controller. The
-// same holds for a pod that Kubernetes does not create, if the input lacks metadata.managedFields.
+// Exception: If Kubernetes does not write the status or cannot delete a surplus pod, the plan only
+// waits. The same holds for a pod that Kubernetes does not create, if the input lacks
+// metadata.managedFields.
 //
 // Exception: If pods keep restarting, or failing and recovering, it can take twice brokenAfter plus
 // ten minutes and minReadySeconds until a person is asked. Then nobody may be asked while a pod is

@@ -85,6 +85,8 @@ func TestSteerExplainsItself(t *testing.T) {
 		{name: "nobody is asked if the last old pod has finished", pods: "Wf",
 			edit: func(app input) { *app = application("Wf") },
 			want: "wait: pod a-0 is not ready yet"},
+		{name: "nobody is asked about a surplus pod that stays", pods: "oo|o", edit: countedAnHourAgo(3),
+			want: "wait: StatefulSet a is being scaled down, and pod a-2 still exists"},
 		{name: "a pod that is refused", pods: "oo-", edit: countedAnHourAgo(2),
 			want: "kubectl -n default describe statefulset a"},
 		{name: "a pod that has just terminated", pods: "oo-", edit: countedAnHourAgo(3),
