@@ -120,6 +120,9 @@ func TestGuaranteeSteerRollback(t *testing.T) {
 // ten minutes and minReadySeconds until a person is asked. Then nobody may be asked while a pod is
 // missing, held or to be restarted, or if the input lacks metadata.managedFields.
 //
+// Exception: Each edit of a StatefulSet, even of an annotation, can restart the time until a person
+// is asked. So nobody may be asked while a program keeps editing it.
+//
 // Exception: Nobody is asked while Kubernetes creates a pod again and again, for example because the
 // kubelet rejects or evicts it. Alert on the gauge of --steer to notice that.
 //
