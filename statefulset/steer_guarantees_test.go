@@ -148,7 +148,8 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // for it.
 //
 // Exception: With OrderedReady, a person has to delete pods that need a quorum to become ready, and
-// with whenScaled: Delete each pod that is not ready.
+// with whenScaled: Delete each pod that is not ready. A person also has to delete a surplus pod if
+// that pod and another surplus pod are unavailable, because Kubernetes then stops the scale-down.
 //
 // Exception: Unready pods that still run wait for a held pod in which nothing runs, even in another
 // StatefulSet.
