@@ -55,7 +55,8 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // Exception: If the template changes again, an unfinished replacement counts only until an updated
 // pod works, and only for the running pods of older revisions.
 //
-// Exception: Recreating the DaemonSet after --cascade=orphan counts as a change of the template.
+// Exception: Deleting the current ControllerRevision, or recreating the DaemonSet after
+// --cascade=orphan, counts as a change of the template.
 //
 // Exception: A node that does not count as down has no unfinished replacement.
 //
