@@ -28,6 +28,9 @@ import (
 //
 // Exception: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps
 // the pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
+//
+// Exception: A node that has not been ready since before the update counts as not replaced once it
+// gets a taint that the template does not tolerate.
 func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "counts only the nodes that Kubernetes desires",
@@ -59,6 +62,9 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // --cascade=orphan, counts as a change of the template.
 //
 // Exception: A node that does not count as down has no unfinished replacement.
+//
+// Exception: A node that has not been ready since before the update counts as not replaced once it
+// gets a taint that the template does not tolerate.
 //
 // Exception: Kubernetes uses the new template for each pod that it creates, also on a new node.
 //
