@@ -53,7 +53,8 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // maxUnavailable replacements are unfinished afterward.
 //
 // Exception: While an updated pod works, the bound does not apply to a pod in which no container
-// runs, if that pod has been down for brokenAfter or has never run.
+// runs, if that pod has been down for brokenAfter or has never run. Native sidecars do not count as
+// containers here, and the time in a crash loop counts as downtime.
 //
 // Exception: If the template changes again, an unfinished replacement counts only until an updated
 // pod works, and only for the running pods of older revisions.
