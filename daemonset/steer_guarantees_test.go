@@ -128,7 +128,8 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 // A good template reaches all nodes however broken the old pods are, and only then is the plan empty.
 //
 // Exception: The nodes have to be ready, in service, not held, and free of taints that the template
-// does not tolerate. Steering does not repair a pod that already has the template.
+// does not tolerate. Steering does not repair a pod that already has the template. A terminating
+// pod has to disappear.
 //
 // Exception: Each new pod has to become ready by itself. If maxUnavailable new pods do not fit on
 // their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
@@ -154,7 +155,8 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 //
 // Exception: If pods or nodes keep failing and recovering, it can take twice brokenAfter plus ten
 // minutes and minReadySeconds until a person is asked. Then nobody may be asked while a pod is
-// missing or held, or if the input lacks metadata.managedFields.
+// missing or held, or if the input lacks metadata.managedFields. Each edit of the DaemonSet
+// restarts that time.
 //
 // Exception: Nobody may be asked while Kubernetes creates a pod again and again, for example
 // because the kubelet evicts it. Alert on the gauge of --steer to notice that.
