@@ -53,8 +53,8 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // maxUnavailable replacements are unfinished afterward.
 //
 // Exception: While an updated pod works, the bound does not apply to a pod in which no container
-// runs, if that pod has been down for brokenAfter or has never run. Native sidecars do not count as
-// containers here, and the time in a crash loop counts as downtime.
+// runs, if that pod has been down for brokenAfter or has never run. The time in a crash loop counts
+// as downtime.
 //
 // Exception: If the template changes again, an unfinished replacement counts only until an updated
 // pod works, and only for the running pods of older revisions.
@@ -112,6 +112,8 @@ func TestGuaranteeSteerComesBack(t *testing.T) {
 }
 
 // Steering deletes only outdated pods, so a rollback keeps the pods that were not updated yet.
+//
+// Exception: A rollback does not stop a plan that has already been made.
 func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "takes each pod from before the last release for outdated",
@@ -134,6 +136,9 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 // Exception: Each new pod has to become ready by itself. If maxUnavailable new pods do not fit on
 // their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
 // maxUnavailable then.
+//
+// Exception: If the default container ends every few minutes, even with the exit code 0, the
+// template does not count as good.
 //
 // Exception: As in Kubernetes, a pod counts as updated if its label pod-template-generation
 // matches. A new DaemonSet starts at 1, so it may keep the pods that it adopts. Use kubectl rollout

@@ -263,6 +263,8 @@ func TestGuaranteeSteerVeto(t *testing.T) {
 }
 
 // Steering deletes only pods that have an old revision or are to be restarted.
+//
+// Exception: A rollback does not stop a plan that has already been made.
 func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "trusts a status that is out of date",
