@@ -182,8 +182,8 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 // A leader is deleted only when all other pods are updated and working.
 //
 // Exception: A leader that is not ready but still runs is deleted after brokenAfter. Other pods in
-// that state go first, if Kubernetes would create them again. A leader in which nothing runs is like
-// any other pod.
+// that state go first, if Kubernetes would create them again. A leader in which nothing runs is
+// like any other pod.
 //
 // Exception: Several leaders are replaced in the usual order, after all other pods.
 //
@@ -247,8 +247,8 @@ func TestGuaranteeSteerMembers(t *testing.T) {
 	})
 }
 
-// Steering deletes no working pod that Veto protects, and Veto sees each pod that is down, missing or
-// deleted by the same plan.
+// Steering deletes no working pod that Veto protects, and Veto sees each pod that is down, missing
+// or deleted by the same plan.
 func TestGuaranteeSteerVeto(t *testing.T) {
 	checkSteering(t, steerMutant{
 		name: "does not show the missing pods",

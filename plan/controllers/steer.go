@@ -24,8 +24,8 @@ type Application struct {
 	StatefulSets []string
 	// Facts says what only the application knows about a pod. One call of Steer may call it twice
 	// for a pod. If it asks the pod, use a short timeout, and report a pod that does not answer as
-	// Unknown. It must not change the pod. A pod that anybody writes while Facts runs is deleted only
-	// in a later call.
+	// Unknown. It must not change the pod. If a pod changes while Facts runs, its deletion
+	// waits for a later call.
 	Facts          func(*corev1.Pod) statefulset.PodFacts
 	MaxUnavailable int
 	BrokenAfter    time.Duration
