@@ -3,6 +3,7 @@ package controllers_test
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
 	"sync/atomic"
@@ -39,6 +40,7 @@ func installRights(t *testing.T, c *testenv.Cluster) {
 		t.Fatal(err)
 	}
 	c.Apply(t, string(manifest))
+	awaitPermissions(t, c.User(serviceAccount).Config(), "")
 }
 
 // manifestRights returns the configuration of a client that has only the permissions of the
@@ -108,9 +110,17 @@ func TestWhatIsMissing(t *testing.T) {
 
 	expect(newController[*corev1.ConfigMap]().SetupWithManager(emptyManager(t, c.Config)), "the CustomResourceDefinition of configmaps has no status subresource")
 	expect(newController[*coordinationv1alpha2.LeaseCandidate]().SetupWithManager(emptyManager(t, c.Config)), "the API server does not serve the kind LeaseCandidate of coordination.k8s.io/v1alpha2")
+}
 
+// The feature gate is global. So this test must not run in parallel with one that starts a manager.
+func TestAtomicFIFOIsRequired(t *testing.T) {
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
 	featurestesting.SetFeatureDuringTest(t, features.AtomicFIFO, false)
-	expect(add("rs"), "the feature AtomicFIFO of client-go is off")
+	err := controllers.AddToManager(emptyManager(t, &rest.Config{Host: server.URL}), controllers.Options{})
+	if want := "the feature AtomicFIFO of client-go is off"; !strings.Contains(fmt.Sprint(err), want) {
+		t.Errorf("error %v, want %s", err, want)
+	}
 }
 
 // Most clusters lack the admission plugin that asks for the permission to update finalizers.

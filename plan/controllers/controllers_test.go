@@ -4,8 +4,11 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -36,7 +39,28 @@ func TestMain(m *testing.M) {
 	if err := flag.Set("test.parallel", "4"); err != nil {
 		panic(err)
 	}
-	os.Exit(m.Run())
+	folder, err := os.MkdirTemp("", "kubeplan-controllers")
+	if err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(folder)
+	programPath = filepath.Join(folder, "kubeplan-controllers")
+	m.Run()
+}
+
+var programPath string
+
+var buildOnce = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "build", "-o", programPath, "./cmd/kubeplan-controllers").CombinedOutput()
+})
+
+// buildProgram returns the path of kubeplan-controllers.
+func buildProgram(t testing.TB) string {
+	t.Helper()
+	if output, err := buildOnce(); err != nil {
+		t.Fatalf("%s\n%s", err, output)
+	}
+	return programPath
 }
 
 // images are what the pods of the tests run.
@@ -120,23 +144,17 @@ func pods(t *testing.T, c *testenv.Cluster, app string) []corev1.Pod {
 // rolledOut waits until a workload has count pods of an image, and its status says that it is done.
 func rolledOut(t *testing.T, c *testenv.Cluster, obj client.Object, count int, image string) {
 	t.Helper()
-	testenv.Eventually(t, func() string {
-		if err := c.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil {
-			return err.Error()
-		}
-		status := workloads.Status(obj)
-		if !status.Done {
-			return status.Message
-		}
-		var found []string
-		for _, pod := range pods(t, c, obj.GetName()) {
-			found = append(found, pod.Spec.Containers[0].Image)
-		}
-		if !slices.Equal(found, slices.Repeat([]string{image}, count)) {
-			return fmt.Sprintf("%s, but its pods run %v", status.Message, found)
-		}
-		return ""
-	})
+	testenv.Eventually(t, func() string { return lacksRollout(t, c, obj, count, image) })
+}
+
+func lacksRollout(t *testing.T, c *testenv.Cluster, obj client.Object, count int, image string) string {
+	if err := c.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil {
+		return err.Error()
+	}
+	if status := workloads.Status(obj); !status.Done {
+		return status.Message
+	}
+	return lacksImages(t, c, obj.GetName(), slices.Repeat([]string{image}, count)...)
 }
 
 func TestKinds(t *testing.T) {

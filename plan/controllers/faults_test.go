@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"os/exec"
-	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -29,27 +28,39 @@ import (
 
 var ownControllers = []string{"replicaset-controller", "deployment-controller", "daemonset-controller", "statefulset-controller", "job-controller", "cronjob-controller"}
 
-// inMidRollout waits until a workload has pods of both images, and returns the new ones.
-func inMidRollout(t *testing.T, c *testenv.Cluster, obj client.Object, image string) map[types.UID]bool {
+// beginRollout changes the image, and waits for the first new pod. A scheduling gate then stops the
+// rollout, so that it cannot end before the fault of a test. finish lets the rollout continue, and
+// checks that it keeps that pod.
+func beginRollout(t *testing.T, c *testenv.Cluster, obj client.Object, image string) (finish func()) {
 	t.Helper()
-	var updated map[types.UID]bool
+	patch(t, c, obj, fmt.Sprintf(`{"spec": {"template": {"spec": {
+		"containers": [{"name": "main", "image": %q}],
+		"schedulingGates": [{"name": "example.com/test"}]
+	}}}}`, image))
+	var first types.UID
 	testenv.Eventually(t, func() string {
-		updated = map[types.UID]bool{}
-		found := pods(t, c, obj.GetName())
-		for _, pod := range found {
+		for _, pod := range pods(t, c, obj.GetName()) {
 			if pod.Spec.Containers[0].Image == image {
-				updated[pod.UID] = true
+				first = pod.UID
+				return ""
 			}
 		}
-		if len(updated) == 0 {
-			return fmt.Sprintf("%s has no pod of %s yet", obj.GetName(), image)
-		}
-		if len(updated) == len(found) {
-			t.Fatalf("the rollout of %s was faster than the test", obj.GetName())
-		}
-		return ""
+		return fmt.Sprintf("%s has no pod of %s yet", obj.GetName(), image)
 	})
-	return updated
+	return func() {
+		t.Helper()
+		testenv.Eventually(t, func() string {
+			for _, pod := range pods(t, c, obj.GetName()) {
+				if len(pod.Spec.SchedulingGates) > 0 {
+					patch(t, c, &pod, `{"spec": {"schedulingGates": null}}`)
+				}
+			}
+			return lacksRollout(t, c, obj, 3, image)
+		})
+		if !slices.ContainsFunc(pods(t, c, obj.GetName()), func(pod corev1.Pod) bool { return pod.UID == first }) {
+			t.Errorf("an updated pod of %s was replaced", obj.GetName())
+		}
+	}
 }
 
 // Kubernetes' own controllers and the planners take over from each other in the middle of a
@@ -68,22 +79,13 @@ func TestTakeover(t *testing.T) {
 	}
 	rollOutWhile := func(image string, takeOver func()) {
 		t.Helper()
-		updated := map[string]map[types.UID]bool{}
+		var rollouts []func()
 		for _, obj := range all {
-			setImage(t, c, obj, image)
-		}
-		for _, obj := range all {
-			updated[obj.GetName()] = inMidRollout(t, c, obj, image)
+			rollouts = append(rollouts, beginRollout(t, c, obj, image))
 		}
 		takeOver()
-		for _, obj := range all {
-			rolledOut(t, c, obj, 3, image)
-			for _, pod := range pods(t, c, obj.GetName()) {
-				delete(updated[obj.GetName()], pod.UID)
-			}
-			if replaced := len(updated[obj.GetName()]); replaced > 0 {
-				t.Errorf("%d updated pods of %s were replaced", replaced, obj.GetName())
-			}
+		for _, finish := range rollouts {
+			finish()
 		}
 	}
 	var stop func()
@@ -190,22 +192,11 @@ func TestAPIServerRestarts(t *testing.T) {
 	deployment := c.Apply(t, workload("Deployment", "web"))[0]
 	rolledOut(t, c, set, 3, "server:1")
 	rolledOut(t, c, deployment, 3, "server:1")
-	setImage(t, c, set, "slow:2")
-	setImage(t, c, deployment, "slow:2")
-	inMidRollout(t, c, set, "slow:2")
+	finishSet := beginRollout(t, c, set, "slow:2")
+	finishDeployment := beginRollout(t, c, deployment, "slow:2")
 	c.RestartAPIServer(2 * time.Second)
-	rolledOut(t, c, set, 3, "slow:2")
-	rolledOut(t, c, deployment, 3, "slow:2")
-}
-
-// buildProgram returns the path of kubeplan-controllers.
-func buildProgram(t testing.TB) string {
-	t.Helper()
-	program := filepath.Join(t.TempDir(), "kubeplan-controllers")
-	if output, err := exec.Command("go", "build", "-o", program, "./cmd/kubeplan-controllers").CombinedOutput(); err != nil {
-		t.Fatalf("%s\n%s", err, output)
-	}
-	return program
+	finishSet()
+	finishDeployment()
 }
 
 // A second replica waits until the leader is gone, and continues its work.
@@ -216,7 +207,9 @@ func TestLeaderIsKilled(t *testing.T) {
 	c.AddNodes(3, images)
 	installRights(t, c)
 	run := func() *testenv.Process {
-		return c.RunProgram(c.User(serviceAccount), program, "--leader-elect-lease-duration=3s", "--leader-elect-renew-deadline=2s", "--leader-elect-retry-period=500ms",
+		// On a busy machine, a leader would miss a shorter deadline, and exit.
+		return c.RunProgram(c.User(serviceAccount), program,
+			"--leader-elect-lease-duration=12s", "--leader-elect-renew-deadline=10s", "--leader-elect-retry-period=500ms",
 			"--metrics-bind-address=0", "--health-probe-bind-address=0")
 	}
 	leader := run()
@@ -224,10 +217,9 @@ func TestLeaderIsKilled(t *testing.T) {
 	rolledOut(t, c, deployment, 3, "server:1")
 	run()
 	created := createdPods(t, c)
-	setImage(t, c, deployment, "slow:2")
-	inMidRollout(t, c, deployment, "slow:2")
+	finish := beginRollout(t, c, deployment, "slow:2")
 	leader.Stop(syscall.SIGKILL)
-	rolledOut(t, c, deployment, 3, "slow:2")
+	finish()
 	if created := created.Load(); created != 3+3 { // the watch begins with the pods that exist
 		t.Errorf("%d pods were created for 3", created-3)
 	}

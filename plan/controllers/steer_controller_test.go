@@ -48,15 +48,9 @@ func TestSteerBesideKubernetes(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Apply(t, string(manifest))
-	testenv.Eventually(t, func() string { // the authorizer has a cache
-		if err := controllers.AddToManager(emptyManager(t, user.Config()), controllers.Options{Steer: true}); err != nil {
-			return err.Error()
-		}
-		return ""
-	})
+	awaitPermissions(t, user.Config(), "")
 	run := func() *testenv.Process {
 		return c.RunProgram(user, program, "--steer", "--leader-elect-resource-namespace=kubeplan",
-			"--leader-elect-lease-duration=6s", "--leader-elect-renew-deadline=5s", "--leader-elect-retry-period=500ms",
 			"--metrics-bind-address=0", "--health-probe-bind-address=0")
 	}
 

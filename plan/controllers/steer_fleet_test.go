@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubeplan/kubeplan/plan/controllers"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
@@ -169,12 +168,7 @@ func startSteeredCluster(t *testing.T, nodes int, edit func(string) string) (*te
 	}
 	c.Apply(t, edit(string(manifest)))
 	user := c.User("system:serviceaccount:kubeplan:kubeplan-steer")
-	testenv.Eventually(t, func() string { // the authorizer has a cache
-		if err := controllers.AddToManager(emptyManager(t, user.Config()), controllers.Options{Steer: true}); err != nil {
-			return err.Error()
-		}
-		return ""
-	})
+	awaitPermissions(t, user.Config(), "")
 	return c, func() *testenv.Process {
 		return c.RunProgram(user, program,
 			"--steer", "--leader-elect=false", "--metrics-bind-address=0", "--health-probe-bind-address=0")

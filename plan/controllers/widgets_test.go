@@ -137,8 +137,6 @@ func grant(t *testing.T, c *testenv.Cluster, user string, namespaces []string, r
 	succeed(t, c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: *meta.DeepCopy(), Rules: rules}))
 	config := rest.CopyConfig(c.Config)
 	config.Impersonate.UserName = user
-	as, err := client.New(config, client.Options{})
-	succeed(t, err)
 	role, subjects := rbacv1.RoleRef{Kind: "ClusterRole", Name: user}, []rbacv1.Subject{{Kind: "User", Name: user}}
 	for _, meta.Namespace = range namespaces {
 		var binding client.Object = &rbacv1.RoleBinding{ObjectMeta: meta, RoleRef: role, Subjects: subjects}
@@ -146,14 +144,22 @@ func grant(t *testing.T, c *testenv.Cluster, user string, namespaces []string, r
 			binding = &rbacv1.ClusterRoleBinding{ObjectMeta: meta, RoleRef: role, Subjects: subjects}
 		}
 		succeed(t, c.Create(t.Context(), binding))
-		testenv.Eventually(t, func() string { // the API server takes a moment to notice
-			if err := as.List(t.Context(), &corev1.PodList{}, client.InNamespace(meta.Namespace)); err != nil {
-				return err.Error()
-			}
-			return ""
-		})
+		awaitPermissions(t, config, meta.Namespace)
 	}
 	return config
+}
+
+// awaitPermissions waits until a user may list pods. The authorizer needs a moment to see a new role.
+func awaitPermissions(t *testing.T, user *rest.Config, namespace string) {
+	t.Helper()
+	as, err := client.New(user, client.Options{})
+	succeed(t, err)
+	testenv.Eventually(t, func() string {
+		if err := as.List(t.Context(), &corev1.PodList{}, client.InNamespace(namespace)); err != nil {
+			return err.Error()
+		}
+		return ""
+	})
 }
 
 // tenant is the part of a shared cluster that one test uses.
