@@ -156,12 +156,12 @@ type PodFacts struct {
 //  1. Ask your application for the facts.
 //  2. Read the StatefulSets and then the pods from the API server.
 //  3. Call Steer again, and carry out only that plan.
-//  4. Send the preconditions of each Delete: the UID, and with Facts also the resourceVersion.
+//  4. Read the claims of each pod to delete, and keep a pod that is in their ownerReferences.
+//  5. Send the preconditions of each Delete: the UID, and with Facts also the resourceVersion.
 //
 // The module plan/controllers does that for you. Only one program at a time may steer an
 // application. No read can foresee a failure, an eviction or a scale-down that follows it, or a
-// deletion that the API server carries out after its request has timed out. Steer reads no claims,
-// so it also cannot see that Kubernetes has failed to update one.
+// deletion that the API server carries out after its request has timed out.
 //
 // The error lists the fields of the Application that are invalid.
 func Steer(app Application) (plan.Result, error) {

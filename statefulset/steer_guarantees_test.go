@@ -291,11 +291,12 @@ func TestGuaranteeSteerComesBack(t *testing.T) {
 
 // With OrderedReady, steering deletes no pod that still owns its claims after a canceled scale-down.
 //
-// Exception: Steering cannot see that Kubernetes has failed to update a claim, or a scale-down that
-// begins and is canceled between its read and its deletion.
+// Exception: Steering cannot see a scale-down that begins and is canceled between its read and its
+// deletion.
 //
-// Exception: If whenScaled changes to Retain while a pod still owns its claims, steering may delete
-// that pod, and its claims with it.
+// Exception: statefulset.Steer reads no claims. So it may choose such a pod if whenScaled has changed
+// to Retain, or if Kubernetes has failed to update a claim. controllers.Steer and --steer then keep
+// the pod and ask a person, but only if they have the permission to get PersistentVolumeClaims.
 func TestGuaranteeSteerClaims(t *testing.T) {
 	scope := steeredScope{pods: "ooo", ordered: true, hasClaims: true, troubles: ofPods}
 	checkSteering(t, steerMutant{

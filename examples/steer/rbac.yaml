@@ -12,7 +12,7 @@ rules:
   verbs: [list, watch, delete, patch] # patch asks the leader to step down
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [list, watch, patch]
+  verbs: [get, list, watch, patch]
 - apiGroups: [coordination.k8s.io] # for leader election
   resources: [leases]
   verbs: [get, create, update]

@@ -90,7 +90,8 @@ const steerInterval = 5 * time.Second
 // Steer keeps no state, so the operator may restart at any time. Two calls for one application must
 // not run at the same time: use leader election.
 //
-// It needs the permissions to get StatefulSets, and to list, watch and delete pods.
+// It needs the permissions to get StatefulSets, and to list, watch and delete pods. If it may also
+// get PersistentVolumeClaims, it checks that a pod owns none of its claims before it deletes the pod.
 func Steer(ctx context.Context, clients Clients, app Application) (Steered, error) {
 	switch {
 	case clients == nil:
@@ -104,6 +105,9 @@ func Steer(ctx context.Context, clients Clients, app Application) (Steered, erro
 	next, err := nextStep(ctx, clients, read, read)
 	if err == nil && app.Facts != nil && slices.ContainsFunc(next.Actions, hasConsequences) {
 		next, err = next.confirm(ctx, read, clients.GetAPIReader())
+	}
+	if err == nil {
+		err = next.protectClaims(ctx, clients.GetAPIReader())
 	}
 	if err != nil {
 		return Steered{}, err

@@ -113,6 +113,9 @@ func (s *steerer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 	case err != nil:
 		return ctrl.Result{}, err
 	}
+	if err := next.protectClaims(ctx, s.clients.GetAPIReader()); err != nil {
+		return ctrl.Result{}, err
+	}
 
 	options := workloads.SteerOptionsOf(next.app.StatefulSets[0]) // all members have the same
 	done := next.Result

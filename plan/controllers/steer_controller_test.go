@@ -225,6 +225,10 @@ spec:
 			t.Error(missing)
 		}
 	})
+
+	t.Run("a pod that still owns its claim with whenScaled: Retain", func(t *testing.T) {
+		testCanceledScaleDown(t, c)
+	})
 }
 
 // steeredSets creates StatefulSets with the annotation, and waits until their pods run.

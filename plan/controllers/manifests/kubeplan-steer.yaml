@@ -50,6 +50,9 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch, delete]
+- apiGroups: [""] # to check that the deletion of a pod deletes no claim
+  resources: [persistentvolumeclaims]
+  verbs: [get]
 - apiGroups: [apps] # only for DaemonSets
   resources: [daemonsets, controllerrevisions]
   verbs: [get, list, watch]
