@@ -152,7 +152,8 @@ func steer(cluster *subject.Cluster, sts *appsv1.StatefulSet) *finding.Finding {
 func (s steering) explain() *finding.Finding {
 	result := s.planAt(s.cluster.Now())
 	if next := subject.NextStep(result.Actions); next != nil {
-		return s.whyNotDeletedYet(s.cluster.Get(next.Target()).(*corev1.Pod))
+		pod := s.cluster.Get(next.Target()).(*corev1.Pod)
+		return cmp.Or(s.whyClaimIsAtRisk(pod), s.whyNotDeletedYet(pod))
 	}
 	waits := obstacles(result)
 	if len(waits) == 0 {
@@ -162,6 +163,11 @@ func (s steering) explain() *finding.Finding {
 		return wait.For == plan.WaitPaused || wait.For == plan.WaitPodHeld || wait.For == plan.WaitPerson
 	}
 	wait := waits[max(0, slices.IndexFunc(waits, needsPerson))]
+	if s.podWithTimer(wait) != nil || wait.Delete.Kind == "Pod" { // the advice would be to delete the pod
+		if found := s.whyClaimIsAtRisk(s.cluster.Get(wait.Object).(*corev1.Pod)); found != nil {
+			return found
+		}
+	}
 	found := s.whyPodBlocks(wait)
 	if found == nil {
 		return s.explainWait(wait)
@@ -173,6 +179,30 @@ func (s steering) explain() *finding.Finding {
 		found.AddStep(plan.RefTo(s.workload), wait.Reason)
 	}
 	return found
+}
+
+// whyClaimIsAtRisk answers for a pod that still owns a claim after a canceled scale-down. The
+// steering controller does not delete such a pod.
+func (s steering) whyClaimIsAtRisk(pod *corev1.Pod) *finding.Finding {
+	isPod := func(owner metav1.OwnerReference) bool { return owner.Kind == "Pod" && owner.UID == pod.UID }
+	for _, member := range s.members {
+		sts, isStatefulSet := member.(*appsv1.StatefulSet)
+		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID {
+			continue
+		}
+		for _, template := range sts.Spec.VolumeClaimTemplates {
+			ref := kinds.Ref("PersistentVolumeClaim", pod.Namespace, template.Name+"-"+pod.Name)
+			if claim := s.cluster.Get(ref); claim != nil && slices.ContainsFunc(claim.GetOwnerReferences(), isPod) {
+				return &finding.Finding{
+					Reason:  reasons.ManualActionRequired,
+					Culprit: ref,
+					Cause:   fmt.Sprintf("pod %s owns its claim %s, so replacing the pod would lose its data", pod.Name, ref.Name),
+					Fixes:   fix.Change(pod.Namespace, "edit pvc %s", ref.Name).With("remove the pod from metadata.ownerReferences"),
+				}
+			}
+		}
+	}
+	return nil
 }
 
 // of names the StatefulSet of a pod, unless it is the one that the answer is about.
