@@ -181,30 +181,6 @@ func (s steering) explain() *finding.Finding {
 	return found
 }
 
-// whyClaimIsAtRisk answers for a pod that still owns a claim after a canceled scale-down. The
-// steering controller does not delete such a pod.
-func (s steering) whyClaimIsAtRisk(pod *corev1.Pod) *finding.Finding {
-	isPod := func(owner metav1.OwnerReference) bool { return owner.Kind == "Pod" && owner.UID == pod.UID }
-	for _, member := range s.members {
-		sts, isStatefulSet := member.(*appsv1.StatefulSet)
-		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID {
-			continue
-		}
-		for _, template := range sts.Spec.VolumeClaimTemplates {
-			ref := kinds.Ref("PersistentVolumeClaim", pod.Namespace, template.Name+"-"+pod.Name)
-			if claim := s.cluster.Get(ref); claim != nil && slices.ContainsFunc(claim.GetOwnerReferences(), isPod) {
-				return &finding.Finding{
-					Reason:  reasons.ManualActionRequired,
-					Culprit: ref,
-					Cause:   fmt.Sprintf("pod %s owns its claim %s, so replacing the pod would lose its data", pod.Name, ref.Name),
-					Fixes:   fix.Change(pod.Namespace, "edit pvc %s", ref.Name).With("remove the pod from metadata.ownerReferences"),
-				}
-			}
-		}
-	}
-	return nil
-}
-
 // of names the StatefulSet of a pod, unless it is the one that the answer is about.
 func (s steering) of(pod *corev1.Pod) string {
 	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil && owner.UID != s.workload.GetUID() {
