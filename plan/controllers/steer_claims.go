@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -46,7 +47,9 @@ func (s *steeringStep) claimOwnedBy(ctx context.Context, live client.Reader, pod
 			key := client.ObjectKey{Namespace: pod.Namespace, Name: template.Name + "-" + pod.Name}
 			claim := &corev1.PersistentVolumeClaim{}
 			err := live.Get(ctx, key, claim)
-			if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+			if apierrors.IsForbidden(err) {
+				log.FromContext(ctx).Info("no permission to get the claim, so its owners are not checked", "claim", key)
+			} else if client.IgnoreNotFound(err) != nil {
 				return "", fmt.Errorf("read PersistentVolumeClaim %s: %w", key, err)
 			}
 			if slices.ContainsFunc(claim.OwnerReferences, isPod) {

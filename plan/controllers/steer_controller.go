@@ -114,6 +114,7 @@ func (s *steerer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 		return ctrl.Result{}, err
 	}
 	if err := next.protectClaims(ctx, s.clients.GetAPIReader()); err != nil {
+		s.reporter.report(ctx, set, steerOutcome{err: err}, time.Now())
 		return ctrl.Result{}, err
 	}
 
