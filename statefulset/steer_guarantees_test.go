@@ -151,6 +151,9 @@ func TestGuaranteeSteerStallAsks(t *testing.T) {
 // with whenScaled: Delete each pod that is not ready. A person also has to delete a surplus pod if
 // that pod and another surplus pod are unavailable, because Kubernetes then stops the scale-down.
 //
+// Exception: If an unready pod still owns a claim after a canceled scale-down, a person has to edit
+// that claim.
+//
 // Exception: Unready pods that still run wait for a held pod in which nothing runs, even in another
 // StatefulSet.
 //
@@ -297,6 +300,7 @@ func TestGuaranteeSteerComesBack(t *testing.T) {
 // Exception: statefulset.Steer reads no claims. So it may choose such a pod if whenScaled has changed
 // to Retain, or if Kubernetes has failed to update a claim. controllers.Steer and --steer then keep
 // the pod and ask a person, but only if they have the permission to get PersistentVolumeClaims.
+// They do not check a Wait that advises a person to delete a pod.
 func TestGuaranteeSteerClaims(t *testing.T) {
 	scope := steeredScope{pods: "ooo", ordered: true, hasClaims: true, troubles: ofPods}
 	checkSteering(t, steerMutant{
