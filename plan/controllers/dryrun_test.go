@@ -21,6 +21,8 @@ func TestDryRun(t *testing.T) {
 	c := testenv.Start(t)
 	c.AddNodes(3, images)
 	c.RunKubernetes("replicaset-controller", "daemonset-controller", "statefulset-controller", "job-controller")
+	// A slow start of kube-controller-manager would count as a difference.
+	rolledOut(t, c, c.Apply(t, workload("ReplicaSet", "first"))[0], 3, "server:1")
 	var mu sync.Mutex
 	var differences []string
 	mgr := emptyManager(t, c.Config, func(options *ctrl.Options) {

@@ -99,8 +99,8 @@ func TestTakeover(t *testing.T) {
 	})
 }
 
-// createdPods counts the pods that are created from now on.
-func createdPods(t *testing.T, c *testenv.Cluster) *atomic.Int32 {
+// countPods counts the pods that exist or are created from now on, and returns a check of that number.
+func countPods(t *testing.T, c *testenv.Cluster) (expect func(int32)) {
 	t.Helper()
 	watcher, err := client.NewWithWatch(c.Config, client.Options{})
 	if err != nil {
@@ -120,7 +120,15 @@ func createdPods(t *testing.T, c *testenv.Cluster) *atomic.Int32 {
 			}
 		}
 	}()
-	return count
+	return func(want int32) {
+		t.Helper()
+		testenv.Eventually(t, func() string { // the watch may be behind
+			if got := count.Load(); got != want {
+				return fmt.Sprintf("%d pods were created, want %d", got, want)
+			}
+			return ""
+		})
+	}
 }
 
 // badNetwork loses one of five writes: the request, or the answer. The checks at the start pass.
@@ -144,14 +152,12 @@ func TestLostAnswers(t *testing.T) {
 	c.AddNodes(3, images)
 	config := rest.CopyConfig(c.Config)
 	config.Wrap(func(network http.RoundTripper) http.RoundTripper { return badNetwork{network} })
-	created := createdPods(t, c)
+	expectPods := countPods(t, c)
 	c.Run(newManager(t, config))
 	const replicas = 30
 	deployment := c.Apply(t, strings.Replace(workload("Deployment", "web"), "replicas: 3", fmt.Sprint("replicas: ", replicas), 1))[0]
 	rolledOut(t, c, deployment, replicas, "server:1")
-	if created := created.Load(); created != replicas {
-		t.Errorf("%d pods were created for %d", created, replicas)
-	}
+	expectPods(replicas)
 }
 
 // A cache that selects pods by label never shows those that the planner creates.
@@ -216,11 +222,9 @@ func TestLeaderIsKilled(t *testing.T) {
 	deployment := c.Apply(t, workload("Deployment", "web"))[0]
 	rolledOut(t, c, deployment, 3, "server:1")
 	run()
-	created := createdPods(t, c)
+	expectPods := countPods(t, c)
 	finish := beginRollout(t, c, deployment, "slow:2")
 	leader.Stop(syscall.SIGKILL)
 	finish()
-	if created := created.Load(); created != 3+3 { // the watch begins with the pods that exist
-		t.Errorf("%d pods were created for 3", created-3)
-	}
+	expectPods(3 + 3) // the old and the new ones
 }

@@ -1,6 +1,7 @@
 package controllers_test
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -161,11 +162,16 @@ func TestSteerBesideKubernetes(t *testing.T) {
 	t.Run("a budget that refuses the eviction", func(t *testing.T) {
 		set := steeredSets(t, c, "{evict: true}", 2, "guarded")[0]
 		budget := addBudget(t, c, "guarded", 0)
+		first := &pods(t, c, "guarded")[1]
+		patch(t, c, first, `{"metadata":{"finalizers":["example.com/test"]}}`)
 		history := watchPods(t, c, "guarded-")
 		setImage(t, c, set, "slow:2")
 		awaitEvent(t, c, "guarded", "EvictionBlocked", "budget guarded")
 		history.expect(t, 0, "")
 		patch(t, c, budget, `{"spec":{"maxUnavailable":1}}`)
+		history.awaitDeletions(t, 1)
+		testenv.Eventually(t, func() string { return unnoticedEviction(t.Context(), c, first) })
+		patch(t, c, first, `{"metadata":{"finalizers":null}}`)
 		history.expect(t, 1, "guarded-1 guarded-0")
 	})
 
@@ -273,6 +279,19 @@ spec: {maxUnavailable: %d, selector: {matchLabels: {app: %[1]s}}}
 		return ""
 	})
 	return budget
+}
+
+// unnoticedEviction returns "" once the disruption controller has seen that a pod terminates. If the
+// pod were recreated earlier, the new pod would count against the budget for two minutes.
+func unnoticedEviction(ctx context.Context, c *testenv.Cluster, pod *corev1.Pod) string {
+	budget := &policyv1.PodDisruptionBudget{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: pod.Labels["app"]}, budget); err != nil {
+		return err.Error()
+	}
+	if _, isListed := budget.Status.DisruptedPods[pod.Name]; isListed {
+		return "the budget still lists " + pod.Name
+	}
+	return ""
 }
 
 func annotate(t *testing.T, c *testenv.Cluster, annotation string, sets ...*appsv1.StatefulSet) {

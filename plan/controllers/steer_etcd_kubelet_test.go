@@ -51,6 +51,9 @@ func (k *etcdKubelet) sync(ctx context.Context, pod *corev1.Pod) error {
 			k.db.noteDeletion(k.member)
 		}
 		k.stop(syscall.SIGTERM)
+		if unnoticedEviction(ctx, k.db.cluster, pod) != "" {
+			return nil
+		}
 		return k.db.cluster.Delete(ctx, pod, client.GracePeriodSeconds(0), client.Preconditions{UID: &pod.UID})
 	}
 	if pod.UID != k.uid {

@@ -44,6 +44,7 @@ func Start(t testing.TB, configure ...func(*envtest.Environment)) *Cluster {
 	c.env = &envtest.Environment{
 		BinaryAssetsDirectory:    c.binFolder,
 		ErrorIfCRDPathMissing:    true,
+		CRDInstallOptions:        envtest.CRDInstallOptions{MaxTime: time.Minute},
 		ControlPlaneStartTimeout: time.Minute,
 		ControlPlaneStopTimeout:  2 * time.Second, // then it is killed
 	}
