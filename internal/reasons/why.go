@@ -274,7 +274,8 @@ var (
 		"Set spec.suspend to false, or check the queue.")
 	ManualActionRequired = define("ManualActionRequired",
 		"The controller waits for a person, for example to delete a pod under OnDelete.",
-		"Do what the message asks. Before you delete a pod, check that it owns no PVC that you need.")
+		"Delete the old or the broken pods, so that the controller replaces them. "+
+			"First check that they own no PVC that you need.")
 	RolloutDowntime = define("RolloutDowntime",
 		"The update strategy has stopped all old pods before a new pod is ready.",
 		"Use maxSurge 1 and maxUnavailable 0, or run more replicas.")
