@@ -297,10 +297,10 @@ func TestGuaranteeSteerComesBack(t *testing.T) {
 // Exception: Steering cannot see a scale-down that begins and is canceled between its read and its
 // deletion.
 //
-// Exception: statefulset.Steer reads no claims. So it may choose such a pod if whenScaled has changed
-// to Retain, or if Kubernetes has failed to update a claim. controllers.Steer and --steer then keep
-// the pod and ask a person, but only if they have the permission to get PersistentVolumeClaims.
-// They do not check a Wait that advises a person to delete a pod.
+// Exception: statefulset.Steer reads no claims. So it may choose such a pod if whenScaled has
+// changed to Retain, or if Kubernetes has failed to update a claim. controllers.Steer and --steer
+// then keep the pod and ask a person, but only if they have the permission to get
+// PersistentVolumeClaims. They do not check a Wait that advises a person to delete a pod.
 func TestGuaranteeSteerClaims(t *testing.T) {
 	scope := steeredScope{pods: "ooo", ordered: true, hasClaims: true, troubles: ofPods}
 	checkSteering(t, steerMutant{

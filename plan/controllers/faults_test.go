@@ -99,7 +99,7 @@ func TestTakeover(t *testing.T) {
 	})
 }
 
-// countPods counts the pods that exist or are created from now on, and returns a check of that number.
+// countPods counts the pods that exist or are created from now on. expect checks their number.
 func countPods(t *testing.T, c *testenv.Cluster) (expect func(int32)) {
 	t.Helper()
 	watcher, err := client.NewWithWatch(c.Config, client.Options{})

@@ -91,7 +91,7 @@ const steerInterval = 5 * time.Second
 // not run at the same time: use leader election.
 //
 // It needs the permissions to get StatefulSets, and to list, watch and delete pods. If it may also
-// get PersistentVolumeClaims, it checks that a pod owns none of its claims before it deletes the pod.
+// get PersistentVolumeClaims, it keeps a pod that owns one of its claims.
 func Steer(ctx context.Context, clients Clients, app Application) (Steered, error) {
 	switch {
 	case clients == nil:

@@ -15,8 +15,8 @@ import (
 )
 
 // protectClaims ends the plan at the first deletion of a pod that owns one of its claims, because
-// the garbage collector would delete that claim, too. A canceled scale-down leaves such a pod behind.
-// The planner reads no claims, and suspects no such pod once whenScaled has changed to Retain.
+// the garbage collector would delete that claim, too. A pod can own its claims after a canceled
+// scale-down. The planner reads no claims, so it misses that if whenScaled has changed to Retain.
 func (s *steeringStep) protectClaims(ctx context.Context, live client.Reader) error {
 	for i, action := range s.Actions {
 		deletion, isDeletion := action.(plan.Delete)

@@ -64,7 +64,7 @@ func TestSteerChecksTheOwnersOfClaims(t *testing.T) {
 	}
 }
 
-// Two pods fail, so Kubernetes hands them their claims, but cannot finish their scale-down. The user
+// A scale-down makes two failed pods the owners of their claims, and then cannot continue. The user
 // cancels it, changes whenScaled to Retain, and releases a fix.
 func testCanceledScaleDown(t *testing.T, c *testenv.Cluster) {
 	set := c.Apply(t, workload("StatefulSet", "ledger"))[0].(*appsv1.StatefulSet)

@@ -281,8 +281,8 @@ spec: {maxUnavailable: %d, selector: {matchLabels: {app: %[1]s}}}
 	return budget
 }
 
-// unnoticedEviction returns "" once the disruption controller has seen that a pod terminates. If the
-// pod were recreated earlier, the new pod would count against the budget for two minutes.
+// unnoticedEviction returns "" once the disruption controller has seen that a pod terminates. If
+// the pod were recreated earlier, the new pod would count against the budget for two minutes.
 func unnoticedEviction(ctx context.Context, c *testenv.Cluster, pod *corev1.Pod) string {
 	budget := &policyv1.PodDisruptionBudget{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: pod.Labels["app"]}, budget); err != nil {

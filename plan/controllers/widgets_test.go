@@ -149,7 +149,7 @@ func grant(t *testing.T, c *testenv.Cluster, user string, namespaces []string, r
 	return config
 }
 
-// awaitPermissions waits until a user may list pods. The authorizer needs a moment to see a new role.
+// awaitPermissions waits until a user may list pods. A new role takes effect after a moment.
 func awaitPermissions(t *testing.T, user *rest.Config, namespace string) {
 	t.Helper()
 	as, err := client.New(user, client.Options{})
