@@ -26,8 +26,8 @@ type repair struct {
 }
 
 // repairOf is the rule for an outdated pod that is down.
-func (h health) repairOf(z *zone, pod member, isLeader bool) repair {
-	fitsBudget := h.fitsBudget(z, pod)
+func (h health) repairOf(p *part, pod member, isLeader bool) repair {
+	fitsBudget := h.fitsBudget(p, pod)
 	mayStillLead := isLeader && !pod.ready && !cannotLead(pod)
 	if fitsBudget && !mayStillLead {
 		return repair{anyway: h.now} // so few pods are down that no deletion can exceed the bound
@@ -41,7 +41,7 @@ func (h health) repairOf(z *zone, pod member, isLeader bool) repair {
 	}
 
 	// Within the bound.
-	switch isUncertain := !fitsBudget && h.mayMissAFailure(z, pod); {
+	switch isUncertain := !fitsBudget && h.mayMissAFailure(p, pod); {
 	case isUncertain && pods.IsOutOfDate(pod.Pod):
 		r.inTurn = time.Time{} // the pod worked until its node was lost, so it is not broken
 	case isUncertain, mayStillLead:
@@ -52,7 +52,7 @@ func (h health) repairOf(z *zone, pod member, isLeader bool) repair {
 
 	// Beyond the bound.
 	switch {
-	case pods.CannotStart(pod.Pod) && z.hasUpdatedPod:
+	case pods.CannotStart(pod.Pod) && p.hasUpdatedPod:
 		r.anyway, r.reason = h.now, ", and has never run"
 	case pods.IsStuck(pod.Pod):
 		r.anyway = brokenAt
@@ -68,8 +68,8 @@ func (h health) repairOf(z *zone, pod member, isLeader bool) repair {
 //
 // Known limitation: if the pod stays down for brokenAfter, a bad template does reach it. Without
 // that, a good template would need a person there.
-func (h health) mayMissAFailure(z *zone, pod member) bool {
-	return z.set.ordered || h.awaitingQuorum.countFor(pod) > 0
+func (h health) mayMissAFailure(p *part, pod member) bool {
+	return p.set.ordered || h.awaitingQuorum.countFor(pod) > 0
 }
 
 // cannotLead reports whether a pod is known not to lead, whatever its label says.
@@ -82,19 +82,19 @@ func awaitsKubelet(pod member) bool {
 	return pod.Status.Phase == corev1.PodPending && len(pods.Statuses(pod.Pod)) == 0
 }
 
-// fitsBudget reports whether at most maxUnavailable pods are down, all of them in the pod's zone.
-func (h health) fitsBudget(z *zone, pod member) bool {
-	unavailable := z.unavailable
+// fitsBudget reports whether at most maxUnavailable pods are down, all in the pod's StatefulSet.
+func (h health) fitsBudget(p *part, pod member) bool {
+	unavailable := p.unavailable
 	// OrderedReady creates no pod with a higher ordinal while this pod is unavailable. If this pod
 	// has never been ready, or the kubelet reports its failure, the missing pods do not count. For
 	// example, replicas is 3, and web-0 never starts because of a mistake in the first template.
 	// Then 1 pod counts as unavailable, not 3.
 	//
 	// For a pod that may recover, the missing pods do count: the update itself may have deleted them.
-	if z.set.ordered && !pod.ready && (wasNeverReady(pod) || pods.IsFailing(pod.Pod)) {
-		unavailable -= z.missing()
+	if p.set.ordered && !pod.ready && (wasNeverReady(pod) || pods.IsFailing(pod.Pod)) {
+		unavailable -= p.missing()
 	}
-	return z.unavailable == h.unavailable && unavailable <= h.maxUnavailable
+	return p.unavailable == h.unavailable && unavailable <= h.maxUnavailable
 }
 
 // wasNeverReady reports whether a pod that is not ready is known to have never been ready. The
@@ -108,10 +108,10 @@ func wasNeverReady(pod member) bool {
 }
 
 // room returns how many more replacements may begin, for a pod that waits for its turn. There is no
-// room while a replacement in another zone is unfinished.
-func (h health) room(z *zone, pod member) int {
+// room while a replacement in another StatefulSet is unfinished.
+func (h health) room(p *part, pod member) int {
 	unfinished := h.unfinished.countFor(pod)
-	if unfinished > z.unfinished.countFor(pod) {
+	if unfinished > p.unfinished.countFor(pod) {
 		return 0
 	}
 	return h.maxUnavailable - unfinished
@@ -125,13 +125,13 @@ func podToRepair(set statefulSet, found observedPods, history revisionHistory) (
 		return nil, plan.Result{}
 	}
 	found.replicas = slices.Clone(found.replicas) // assess changes them
-	z := &zone{set: set, found: found, outdated: []podToDelete{{pod, "the pod is not ready and of an old revision"}}}
-	z.isUpdated = func(pod member) bool { return pod.revision == history.update.Name }
-	h := assess([]*zone{z}, found.now, set.maxUnavailable, pods.DefaultBrokenAfter)
+	p := &part{set: set, found: found, outdated: []podToDelete{{pod, "the pod is not ready and of an old revision"}}}
+	p.isUpdated = func(pod member) bool { return pod.revision == history.update.Name }
+	h := assess([]*part{p}, found.now, set.maxUnavailable, pods.DefaultBrokenAfter)
 
-	r := h.repairOf(z, pod, set.updateLast.Matches(labels.Set(pod.Labels)))
-	if h.isDue(r.anyway) || h.isDue(r.inTurn) && h.room(z, pod) > 0 {
-		return z.outdated, plan.Result{}
+	r := h.repairOf(p, pod, set.updateLast.Matches(labels.Set(pod.Labels)))
+	if h.isDue(r.anyway) || h.isDue(r.inTurn) && h.room(p, pod) > 0 {
+		return p.outdated, plan.Result{}
 	}
 	stalls := h.stallsAt(time.Time{})
 	waiting := plan.Result{Wake: plan.Earliest(h.wake, h.ifAhead(r.inTurn), h.ifAhead(stalls))}

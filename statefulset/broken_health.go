@@ -16,17 +16,17 @@ type health struct {
 	maxUnavailable int
 	brokenAfter    time.Duration
 
-	zones       []*zone
+	parts       []*part
 	isUpdating  bool         // a pod is outdated
-	unavailable int          // of all zones
-	unfinished  replacements // of all zones
+	unavailable int          // of all StatefulSets
+	unfinished  replacements // of all StatefulSets
 	// awaitingQuorum are new pods that are down, but count as finished. See awaitsQuorumFrom.
 	awaitingQuorum replacements
 	wake           time.Time // when these counts change next, even if no pod changes
 }
 
-// zone is one StatefulSet of an application.
-type zone struct {
+// part is one StatefulSet of an application.
+type part struct {
 	set statefulSet
 	// found counts each pod that is down as not available, for example a pod that is Behind. The
 	// exception is found.firstUnavailable: it says which pod Kubernetes waits for.
@@ -54,28 +54,28 @@ func (r replacements) countFor(outdated member) int {
 }
 
 // assess counts the pods that are down, and the unfinished replacements.
-func assess(zones []*zone, now time.Time, maxUnavailable int, brokenAfter time.Duration) health {
-	h := health{now: now, maxUnavailable: maxUnavailable, brokenAfter: brokenAfter, zones: zones}
-	h.isUpdating = slices.ContainsFunc(zones, func(z *zone) bool { return len(z.outdated) > 0 })
-	for _, z := range zones {
-		z.unfinished.withoutPod = z.creatable()
-		for i, pod := range z.found.replicas {
-			if pods.IsFinished(pod.Pod) && z.isStranded(pod) {
+func assess(parts []*part, now time.Time, maxUnavailable int, brokenAfter time.Duration) health {
+	h := health{now: now, maxUnavailable: maxUnavailable, brokenAfter: brokenAfter, parts: parts}
+	h.isUpdating = slices.ContainsFunc(parts, func(p *part) bool { return len(p.outdated) > 0 })
+	for _, p := range parts {
+		p.unfinished.withoutPod = p.creatable()
+		for i, pod := range p.found.replicas {
+			if pods.IsFinished(pod.Pod) && p.isStranded(pod) {
 				continue // Kubernetes replaces it only after the repair of a lower ordinal
 			}
 			// A pod that is not ready and has a DisruptionTarget must not wait for itself.
 			if !pods.IsActive(pod.Pod) || pod.ready && pods.IsDisrupted(pod.Pod) {
-				z.unfinished.withoutPod++
-			} else if h.isUpdating && z.isUpdated(pod) {
-				h.addUpdated(z, &z.found.replicas[i])
+				p.unfinished.withoutPod++
+			} else if h.isUpdating && p.isUpdated(pod) {
+				h.addUpdated(p, &p.found.replicas[i])
 			}
 		}
-		slices.SortFunc(z.unfinished.created, time.Time.Compare)
-		z.unavailable = countUnavailable(z.set, z.found)
+		slices.SortFunc(p.unfinished.created, time.Time.Compare)
+		p.unavailable = countUnavailable(p.set, p.found)
 
-		h.unavailable += z.unavailable
-		h.unfinished.withoutPod += z.unfinished.withoutPod
-		h.unfinished.created = append(h.unfinished.created, z.unfinished.created...)
+		h.unavailable += p.unavailable
+		h.unfinished.withoutPod += p.unfinished.withoutPod
+		h.unfinished.created = append(h.unfinished.created, p.unfinished.created...)
 	}
 	slices.SortFunc(h.unfinished.created, time.Time.Compare)
 	slices.SortFunc(h.awaitingQuorum.created, time.Time.Compare)
@@ -83,13 +83,13 @@ func assess(zones []*zone, now time.Time, maxUnavailable int, brokenAfter time.D
 }
 
 // addUpdated records what an updated pod shows about the template.
-func (h *health) addUpdated(z *zone, pod *member) {
+func (h *health) addUpdated(p *part, pod *member) {
 	if h.mayCrashAgain(*pod) {
 		pod.available = false
 		h.wake = plan.Earliest(h.wake, steadyAt(*pod))
 	}
 	if pod.available {
-		z.hasUpdatedPod = true
+		p.hasUpdatedPod = true
 		return
 	}
 	created, quorumAt := pod.CreationTimestamp.Time, h.awaitsQuorumFrom(*pod)
@@ -97,7 +97,7 @@ func (h *health) addUpdated(z *zone, pod *member) {
 		h.awaitingQuorum.created = append(h.awaitingQuorum.created, created)
 		return
 	}
-	z.unfinished.created = append(z.unfinished.created, created)
+	p.unfinished.created = append(p.unfinished.created, created)
 	h.wake = plan.Earliest(h.wake, quorumAt)
 }
 
@@ -117,9 +117,9 @@ func (h health) awaitsQuorumFrom(pod member) time.Time {
 // will have expired. From then on, waiting does not help. No object says since when a ready pod has
 // been down, for example Behind. It counts from readyPodsSince at the earliest.
 func (h health) stallsAt(readyPodsSince time.Time) (at time.Time) {
-	for _, z := range h.zones {
-		at = pods.Latest(at, z.found.nextAvailable)
-		for _, pod := range z.down() {
+	for _, p := range h.parts {
+		at = pods.Latest(at, p.found.nextAvailable)
+		for _, pod := range p.down() {
 			var since time.Time
 			switch {
 			case pod.DeletionTimestamp != nil:
@@ -132,7 +132,7 @@ func (h health) stallsAt(readyPodsSince time.Time) (at time.Time) {
 				since = pods.DownSince(pod.Pod)
 			}
 			at = pods.Latest(at, since.Add(h.brokenAfter))
-			if z.isUpdated(pod) {
+			if p.isUpdated(pod) {
 				at = pods.Latest(at, h.awaitsQuorumFrom(pod))
 			}
 		}
@@ -157,27 +157,27 @@ func (h health) ifAhead(at time.Time) time.Time {
 }
 
 // down returns the pods in range that exist and are down, and the surplus pods that terminate.
-func (z *zone) down() []member {
-	return slices.DeleteFunc(slices.Concat(z.found.replicas, z.found.surplus), func(pod member) bool {
-		return pod.DeletionTimestamp == nil && (pod.available || !z.set.inRange(pod.ordinal))
+func (p *part) down() []member {
+	return slices.DeleteFunc(slices.Concat(p.found.replicas, p.found.surplus), func(pod member) bool {
+		return pod.DeletionTimestamp == nil && (pod.available || !p.set.inRange(pod.ordinal))
 	})
 }
 
-func (z *zone) missing() int { return z.set.end - z.set.start - len(z.found.replicas) }
+func (p *part) missing() int { return p.set.end - p.set.start - len(p.found.replicas) }
 
 // creatable counts the missing pods that Kubernetes can create now.
-func (z *zone) creatable() int {
-	if !z.set.ordered {
-		return z.missing()
+func (p *part) creatable() int {
+	if !p.set.ordered {
+		return p.missing()
 	}
-	if _, exists := slices.BinarySearchFunc(z.found.replicas, z.found.firstUnavailable, compareOrdinal); exists {
+	if _, exists := slices.BinarySearchFunc(p.found.replicas, p.found.firstUnavailable, compareOrdinal); exists {
 		return 0
 	}
-	return min(1, z.missing())
+	return min(1, p.missing())
 }
 
 // isStranded reports whether Kubernetes would not create the pod again, because OrderedReady waits
 // for a lower ordinal.
-func (z *zone) isStranded(pod member) bool {
-	return z.set.ordered && pod.ordinal > z.found.firstUnavailable
+func (p *part) isStranded(pod member) bool {
+	return p.set.ordered && pod.ordinal > p.found.firstUnavailable
 }

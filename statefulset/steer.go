@@ -209,7 +209,7 @@ func (s steering) deleteOrName(due []podToDelete, hasFacts bool) plan.Result {
 				return result // the later pods keep their turn
 			}
 		default:
-			result.Actions = append(result.Actions, deletePod(s.zoneOf[pod.Pod].set, pod, hasFacts))
+			result.Actions = append(result.Actions, deletePod(s.partOf[pod.Pod].set, pod, hasFacts))
 		}
 	}
 	return result

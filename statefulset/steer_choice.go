@@ -19,13 +19,13 @@ import (
 // due returns the pods that the update replaces next, and a Wait for each pod that got a veto.
 func (s steering) due() (due []podToDelete, vetoes []plan.Action) {
 	next := choice{unavailable: s.unavailable, maxUnavailable: s.maxUnavailable}
-	for _, z := range s.zones {
-		next.outdated = append(next.outdated, z.outdated...)
+	for _, p := range s.parts {
+		next.outdated = append(next.outdated, p.outdated...)
 	}
 	// current is the StatefulSet that is being updated. It has the first outdated pod that is not a
 	// leader, even if that pod is held. If only leaders are left, it has the first leader.
 	firstFollower := slices.IndexFunc(next.outdated, func(pod podToDelete) bool { return !pod.leads })
-	current := s.zoneOf[next.outdated[max(0, firstFollower)].Pod]
+	current := s.partOf[next.outdated[max(0, firstFollower)].Pod]
 	// A leader that is Behind, for example because it was drained, must not wait for itself.
 	if firstFollower < 0 && len(generic.Filter(next.outdated, isDown)) == s.unavailable {
 		for i, pod := range next.outdated {
@@ -43,8 +43,8 @@ func (s steering) due() (due []podToDelete, vetoes []plan.Action) {
 
 func isDown(pod podToDelete) bool { return !pod.available }
 
-// chooseWorking returns as many working pods of the current zone as the budget and Veto allow.
-func (s steering) chooseWorking(candidates []podToDelete, current *zone) (chosen []podToDelete, vetoes []plan.Action) {
+// chooseWorking returns as many working pods of one StatefulSet as the budget and Veto allow.
+func (s steering) chooseWorking(candidates []podToDelete, current *part) (chosen []podToDelete, vetoes []plan.Action) {
 	budget := s.maxUnavailable - s.unavailable
 	// With OrderedReady, wait until all pods in range are available. While a pod is missing,
 	// Kubernetes could not replace an unavailable pod with a higher ordinal.
@@ -56,7 +56,7 @@ func (s steering) chooseWorking(candidates []podToDelete, current *zone) (chosen
 		down = podsForVeto(current)
 	}
 	for _, pod := range candidates {
-		if s.zoneOf[pod.Pod] != current || len(chosen) == budget {
+		if s.partOf[pod.Pod] != current || len(chosen) == budget {
 			continue
 		}
 		if s.veto != nil {
@@ -70,16 +70,17 @@ func (s steering) chooseWorking(candidates []podToDelete, current *zone) (chosen
 	return chosen, vetoes
 }
 
-// podsForVeto returns the pods of a zone that are down. A missing pod gets a placeholder. Otherwise
-// Veto would give up the last replica of a shard between the deletion and the creation of another.
-func podsForVeto(z *zone) (down []*corev1.Pod) {
-	for ordinal := z.set.start; ordinal < z.set.end; ordinal++ {
-		at, exists := slices.BinarySearchFunc(z.found.replicas, ordinal, compareOrdinal)
+// podsForVeto returns the pods of a StatefulSet that are down. A missing pod gets a placeholder.
+// Otherwise Veto would give up the last replica of a shard between the deletion and the creation of
+// another.
+func podsForVeto(p *part) (down []*corev1.Pod) {
+	for ordinal := p.set.start; ordinal < p.set.end; ordinal++ {
+		at, exists := slices.BinarySearchFunc(p.found.replicas, ordinal, compareOrdinal)
 		if !exists {
 			down = append(down, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-				Namespace: z.set.Namespace, Name: z.set.podName(ordinal), Labels: maps.Clone(z.set.Spec.Template.Labels),
+				Namespace: p.set.Namespace, Name: p.set.podName(ordinal), Labels: maps.Clone(p.set.Spec.Template.Labels),
 			}})
-		} else if pod := z.found.replicas[at]; !pod.reliablyAvailable() {
+		} else if pod := p.found.replicas[at]; !pod.reliablyAvailable() {
 			down = append(down, pod.Pod)
 		}
 	}
@@ -88,10 +89,10 @@ func podsForVeto(z *zone) (down []*corev1.Pod) {
 
 // chooseDown returns the pods that are down and may be replaced now.
 func (s steering) chooseDown(candidates []podToDelete) (chosen []podToDelete) {
-	chosenIn := map[*zone]int{}
+	chosenIn := map[*part]int{}
 	choose := func(pod podToDelete) {
 		chosen = append(chosen, pod)
-		chosenIn[s.zoneOf[pod.Pod]]++
+		chosenIn[s.partOf[pod.Pod]]++
 	}
 	var inTurn []podToDelete
 	turns := map[*corev1.Pod]time.Time{}
@@ -107,7 +108,7 @@ func (s steering) chooseDown(candidates []podToDelete) (chosen []podToDelete) {
 	slices.SortStableFunc(inTurn, func(a, b podToDelete) int { return turns[a.Pod].Compare(turns[b.Pod]) })
 	// Each deletion of this plan begins a replacement, too.
 	for _, pod := range inTurn {
-		if chosenIn[s.zoneOf[pod.Pod]] == len(chosen) && len(chosen) < s.roomFor(pod.member) {
+		if chosenIn[s.partOf[pod.Pod]] == len(chosen) && len(chosen) < s.roomFor(pod.member) {
 			choose(pod)
 		}
 	}
@@ -116,12 +117,12 @@ func (s steering) chooseDown(candidates []podToDelete) (chosen []podToDelete) {
 
 // repair says when an outdated pod that is down may be replaced.
 func (s steering) repair(pod member) repair {
-	z, facts := s.zoneOf[pod.Pod], s.facts[pod.Pod]
+	p, facts := s.partOf[pod.Pod], s.facts[pod.Pod]
 	// An Unknown pod may be the leader. A ready pod that may own its claims waits for the other pods.
-	if z.isStranded(pod) || pod.ready && (facts.Unknown || s.mayOwnClaims(pod)) {
+	if p.isStranded(pod) || pod.ready && (facts.Unknown || s.mayOwnClaims(pod)) {
 		return repair{}
 	}
-	return s.repairOf(z, pod, facts.Leader)
+	return s.repairOf(p, pod, facts.Leader)
 }
 
 // roomFor returns how many more replacements may begin, for a pod that waits for its turn. A pod
@@ -131,7 +132,7 @@ func (s steering) roomFor(pod member) int {
 	case s.followsEarlierAttempt(pod):
 		return 0
 	case !s.mayLead(pod):
-		return s.room(s.zoneOf[pod.Pod], pod)
+		return s.room(s.partOf[pod.Pod], pod)
 	case s.hasFailingFollower || s.unfinished.countFor(pod) > 0:
 		return 0
 	}
@@ -153,7 +154,7 @@ func (s steering) followsEarlierAttempt(pod member) bool {
 // for a leader or a stranded pod, because that pod may have to wait for them.
 func (s *steering) noteFollower(pod member) {
 	mayCrashAgain := s.mayCrashAgain(pod)
-	if pod.available && !mayCrashAgain || s.mayLead(pod) || s.zoneOf[pod.Pod].isStranded(pod) {
+	if pod.available && !mayCrashAgain || s.mayLead(pod) || s.partOf[pod.Pod].isStranded(pod) {
 		return
 	}
 	// A follower that is only Behind may need a new leader to catch up.

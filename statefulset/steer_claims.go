@@ -15,11 +15,11 @@ import (
 // claimRisk says whether the deletion of a pod in range might delete a claim, and returns that claim
 // if the input has it.
 func (s steering) claimRisk(pod member) (owned *corev1.PersistentVolumeClaim, isAtRisk bool) {
-	z := s.zoneOf[pod.Pod]
-	owned, isKnown := pods.OwnedClaim(pod.Pod, z.set.StatefulSet, func(name string) *corev1.PersistentVolumeClaim {
+	p := s.partOf[pod.Pod]
+	owned, isKnown := pods.OwnedClaim(pod.Pod, p.set.StatefulSet, func(name string) *corev1.PersistentVolumeClaim {
 		return s.claims[types.NamespacedName{Namespace: pod.Namespace, Name: name}]
 	})
-	return owned, owned != nil || !isKnown && s.correctsOwners[z]
+	return owned, owned != nil || !isKnown && s.correctsOwners[p]
 }
 
 func (s steering) mayOwnClaims(pod member) bool {
@@ -49,16 +49,16 @@ func mayStillCorrectOwners(set statefulSet, found observedPods) bool {
 // waitForClaimOwners says why a pod that may own its claims is not deleted. The Wait has no Delete,
 // because a program that carried it out could lose the data.
 func (s steering) waitForClaimOwners(pod member) plan.Wait {
-	z := s.zoneOf[pod.Pod]
+	p := s.partOf[pod.Pod]
 	owned, _ := s.claimRisk(pod)
 	switch {
-	case pod.ready && s.correctsOwners[z]:
+	case pod.ready && s.correctsOwners[p]:
 		return waitFor(plan.WaitController, pod.Pod,
 			"pod %s may still own its claims until the status of StatefulSet %s counts all pods as available",
-			pod.Name, z.set.Name)
+			pod.Name, p.set.Name)
 	case owned != nil:
 		return waitFor(plan.WaitPerson, pod.Pod, "pod %s owns its claim %s, so deleting the pod would delete its data. "+
-			"Remove the pod from metadata.ownerReferences: %s edit pvc %[2]s", pod.Name, owned.Name, kubectlFor(z.set))
+			"Remove the pod from metadata.ownerReferences: %s edit pvc %[2]s", pod.Name, owned.Name, kubectlFor(p.set))
 	}
 	return waitFor(plan.WaitPerson, pod.Pod,
 		"delete pod %s yourself if none of its claims has the pod in metadata.ownerReferences: "+

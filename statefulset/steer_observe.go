@@ -18,12 +18,12 @@ import (
 type steering struct {
 	health
 	veto   func(pod *corev1.Pod, down []*corev1.Pod) string
-	zoneOf map[*corev1.Pod]*zone
+	partOf map[*corev1.Pod]*part
 	facts  map[*corev1.Pod]PodFacts
 	claims map[types.NamespacedName]*corev1.PersistentVolumeClaim
 
-	correctsOwners     map[*zone]bool // see mayStillCorrectOwners
-	scalingDown        bool           // a zone has surplus pods
+	correctsOwners     map[*part]bool // see mayStillCorrectOwners
+	scalingDown        bool           // a StatefulSet has surplus pods
 	hasFailingFollower bool           // an outdated follower is not ready, or may crash again
 	newestFailing      member         // of the outdated followers that are down or may crash again
 }
@@ -36,42 +36,42 @@ func observeApplication(app Application) (steering, field.ErrorList) {
 	}
 	s := steering{
 		veto:           app.Veto,
-		zoneOf:         map[*corev1.Pod]*zone{},
+		partOf:         map[*corev1.Pod]*part{},
 		facts:          map[*corev1.Pod]PodFacts{},
 		claims:         map[types.NamespacedName]*corev1.PersistentVolumeClaim{},
-		correctsOwners: map[*zone]bool{},
+		correctsOwners: map[*part]bool{},
 	}
 	for _, claim := range app.Claims {
 		s.claims[nameOf(claim)] = claim
 	}
-	var zones []*zone
+	var parts []*part
 	for _, sts := range app.StatefulSets {
-		zones = append(zones, s.observeZone(app, sts, podsOf[nameOf(sts)]))
+		parts = append(parts, s.observePart(app, sts, podsOf[nameOf(sts)]))
 	}
-	s.health = assess(zones, app.Now, cmp.Or(app.MaxUnavailable, 1), cmp.Or(app.BrokenAfter, pods.DefaultBrokenAfter))
-	for _, z := range zones {
-		slices.SortStableFunc(z.outdated, s.compareTurns)
-		s.correctsOwners[z] = mayStillCorrectOwners(z.set, z.found)
-		s.scalingDown = s.scalingDown || len(z.found.surplus) > 0
-		for _, pod := range z.outdated {
+	s.health = assess(parts, app.Now, cmp.Or(app.MaxUnavailable, 1), cmp.Or(app.BrokenAfter, pods.DefaultBrokenAfter))
+	for _, p := range parts {
+		slices.SortStableFunc(p.outdated, s.compareTurns)
+		s.correctsOwners[p] = mayStillCorrectOwners(p.set, p.found)
+		s.scalingDown = s.scalingDown || len(p.found.surplus) > 0
+		for _, pod := range p.outdated {
 			s.noteFollower(pod.member)
 		}
 	}
 	return s, nil
 }
 
-// observeZone applies the facts to the pods of a StatefulSet, and lists the outdated pods from the
+// observePart applies the facts to the pods of a StatefulSet, and lists the outdated pods from the
 // highest ordinal down.
-func (s steering) observeZone(app Application, sts *appsv1.StatefulSet, its []*corev1.Pod) *zone {
-	z := &zone{set: newStatefulSet(sts, Policy{})}
-	z.set.isSteered = true
-	z.found = observe(z.set, Observed{Now: app.Now, Pods: its})
-	z.isUpdated = func(pod member) bool { return pod.revision == sts.Status.UpdateRevision && !s.facts[pod.Pod].Restart }
+func (s steering) observePart(app Application, sts *appsv1.StatefulSet, its []*corev1.Pod) *part {
+	p := &part{set: newStatefulSet(sts, Policy{})}
+	p.set.isSteered = true
+	p.found = observe(p.set, Observed{Now: app.Now, Pods: its})
+	p.isUpdated = func(pod member) bool { return pod.revision == sts.Status.UpdateRevision && !s.facts[pod.Pod].Restart }
 	for _, pod := range its {
-		s.zoneOf[pod] = z
+		s.partOf[pod] = p
 	}
-	for i := range slices.Backward(z.found.replicas) {
-		pod := &z.found.replicas[i]
+	for i := range slices.Backward(p.found.replicas) {
+		pod := &p.found.replicas[i]
 		if !pods.IsActive(pod.Pod) {
 			continue
 		}
@@ -79,16 +79,16 @@ func (s steering) observeZone(app Application, sts *appsv1.StatefulSet, its []*c
 			s.facts[pod.Pod] = app.Facts(pod.Pod)
 		}
 		facts := s.facts[pod.Pod]
-		pod.mark(z.set, facts.Leader, facts.Hold != "")
+		pod.mark(p.set, facts.Leader, facts.Hold != "")
 		pod.available = pod.available && !facts.Behind && !facts.Unknown && !pods.IsDisrupted(pod.Pod)
 		switch {
 		case pod.revision != sts.Status.UpdateRevision:
-			z.outdated = append(z.outdated, podToDelete{*pod, oldRevision})
+			p.outdated = append(p.outdated, podToDelete{*pod, oldRevision})
 		case facts.Restart:
-			z.outdated = append(z.outdated, podToDelete{*pod, "the application asks for a restart"})
+			p.outdated = append(p.outdated, podToDelete{*pod, "the application asks for a restart"})
 		}
 	}
-	return z
+	return p
 }
 
 // compareTurns orders outdated pods by their rank. But a pod that may crash again is first, or it

@@ -17,8 +17,8 @@ import (
 // waitForTimer names the next outdated pod that will count as broken, and will then be replaced.
 func (s steering) waitForTimer() (result plan.Result) {
 	var first plan.Wait
-	for _, z := range s.zones {
-		for _, pod := range z.outdated {
+	for _, p := range s.parts {
+		for _, pod := range p.outdated {
 			r := s.repair(pod.member)
 			steady := steadyAt(pod.member) // see noteFollower
 			result.Wake = plan.Earliest(result.Wake, s.ifAhead(steady), s.ifAhead(r.inTurn), s.ifAhead(r.anyway))
@@ -28,7 +28,7 @@ func (s steering) waitForTimer() (result plan.Result) {
 			}
 			stays := pod.held || s.mayOwnClaims(pod.member)
 			if at.After(s.now) && !stays && (first.Until.IsZero() || at.Before(first.Until)) {
-				first = waitUntilAvailable(z.set, z.found, pod.member)
+				first = waitUntilAvailable(p.set, p.found, pod.member)
 				first.Until = at
 			}
 		}
@@ -43,16 +43,16 @@ func (s steering) waitForTimer() (result plan.Result) {
 // waitForPerson asks for help when the pods that are down have blocked the update for BrokenAfter.
 func (s steering) waitForPerson() plan.Result {
 	var down []member
-	for _, z := range s.zones {
-		for _, pod := range z.outdated { // no timer helps such a pod, and an eviction would delete its data
+	for _, p := range s.parts {
+		for _, pod := range p.outdated { // no timer helps such a pod, and an eviction would delete its data
 			if owned, _ := s.claimRisk(pod.member); owned != nil && !pod.ready {
 				return plan.Result{Actions: []plan.Action{s.waitForClaimOwners(pod.member)}}
 			}
 		}
-		if z.creatable() > 0 {
-			return s.askAboutMissingPod(z)
+		if p.creatable() > 0 {
+			return s.askAboutMissingPod(p)
 		}
-		down = append(down, z.down()...)
+		down = append(down, p.down()...)
 	}
 	if len(down) == 0 {
 		return plan.Result{}
@@ -70,9 +70,9 @@ func (s steering) waitForPerson() plan.Result {
 // waitForLastOldPod asks for help if no pod is left to delete, but an old pod does not terminate.
 func (s steering) waitForLastOldPod() plan.Result {
 	var first member
-	for _, z := range s.zones {
-		for _, pod := range z.found.replicas {
-			isLeft := pod.DeletionTimestamp != nil && !z.isUpdated(pod)
+	for _, p := range s.parts {
+		for _, pod := range p.found.replicas {
+			isLeft := pod.DeletionTimestamp != nil && !p.isUpdated(pod)
 			if isLeft && (first.Pod == nil || pod.DeletionTimestamp.Before(first.DeletionTimestamp)) {
 				first = pod
 			}
@@ -93,11 +93,11 @@ func (s steering) waitForLastOldPod() plan.Result {
 func (s steering) deadline(down []member) time.Time {
 	hasOwnTime := func(pod podToDelete) bool { return pod.held || s.facts[pod.Pod].Restart }
 	var minReady time.Duration
-	for _, z := range s.zones {
-		if pods.LastWrite(z.set.StatefulSet, "").IsZero() || slices.ContainsFunc(z.outdated, hasOwnTime) {
+	for _, p := range s.parts {
+		if pods.LastWrite(p.set.StatefulSet, "").IsZero() || slices.ContainsFunc(p.outdated, hasOwnTime) {
 			return time.Time{}
 		}
-		minReady = max(minReady, time.Duration(z.set.Spec.MinReadySeconds)*time.Second)
+		minReady = max(minReady, time.Duration(p.set.Spec.MinReadySeconds)*time.Second)
 	}
 	since := s.lastStep()
 	for _, pod := range down {
@@ -111,25 +111,25 @@ func (s steering) deadline(down []member) time.Time {
 
 // askAboutMissingPod asks for help if Kubernetes does not create a pod, for example because a webhook
 // refuses the new template. Only the last write of the status shows since when the pod is missing.
-func (s steering) askAboutMissingPod(z *zone) plan.Result {
-	since := pods.LastWrite(z.set.StatefulSet, "status")
-	if since.IsZero() || int(z.set.Status.Replicas) != len(z.found.replicas)+len(z.found.surplus) {
+func (s steering) askAboutMissingPod(p *part) plan.Result {
+	since := pods.LastWrite(p.set.StatefulSet, "status")
+	if since.IsZero() || int(p.set.Status.Replicas) != len(p.found.replicas)+len(p.found.surplus) {
 		return plan.Result{}
 	}
-	for _, pod := range z.found.replicas { // OrderedReady may have waited for this pod until now
-		since = pods.Latest(since, pods.AvailableAt(pod.Pod, z.set.Spec.MinReadySeconds))
+	for _, pod := range p.found.replicas { // OrderedReady may have waited for this pod until now
+		since = pods.Latest(since, pods.AvailableAt(pod.Pod, p.set.Spec.MinReadySeconds))
 	}
 	if at := since.Add(s.brokenAfter); at.After(s.now) {
 		return plan.Result{Wake: at}
 	}
-	next := s.firstOutdatedZone().outdated[0] // hosts rely on a WaitPerson to name a pod that exists
+	next := s.firstOutdatedPart().outdated[0] // hosts rely on a WaitPerson to name a pod that exists
 	return plan.Result{Actions: []plan.Action{waitFor(plan.WaitPerson, next.Pod,
 		"the update has stalled: Kubernetes does not create a pod of StatefulSet %[1]s. "+
-			"Find the cause with: %[2]s describe statefulset %[1]s", z.set.Name, kubectlFor(z.set))}}
+			"Find the cause with: %[2]s describe statefulset %[1]s", p.set.Name, kubectlFor(p.set))}}
 }
 
-func (s steering) firstOutdatedZone() *zone {
-	return s.zones[slices.IndexFunc(s.zones, func(z *zone) bool { return len(z.outdated) > 0 })]
+func (s steering) firstOutdatedPart() *part {
+	return s.parts[slices.IndexFunc(s.parts, func(p *part) bool { return len(p.outdated) > 0 })]
 }
 
 // firstFailure returns the first new pod that crashes or cannot start, and when it counts as broken.
@@ -137,7 +137,7 @@ func (s steering) firstOutdatedZone() *zone {
 func (s steering) firstFailure(down []member) (first member, brokenAt time.Time) {
 	newestOutdated := s.newestOutdated()
 	for _, pod := range down {
-		isNew := s.zoneOf[pod.Pod].isUpdated(pod) && !pod.CreationTimestamp.Time.Before(newestOutdated)
+		isNew := s.partOf[pod.Pod].isUpdated(pod) && !pod.CreationTimestamp.Time.Before(newestOutdated)
 		fails := pods.IsActive(pod.Pod) && !pod.ready && pods.RunningSince(pod.Pod).IsZero()
 		at := pods.DownSince(pod.Pod).Add(s.brokenAfter)
 		if isNew && fails && (brokenAt.IsZero() || at.Before(brokenAt)) {
@@ -161,8 +161,8 @@ func likeliestCause(down []member) member {
 // newestOutdated returns when the newest outdated pod was created. An updated pod that is older does
 // not come from this update, which may be a rollback.
 func (s steering) newestOutdated() (created time.Time) {
-	for _, z := range s.zones {
-		for _, pod := range z.outdated {
+	for _, p := range s.parts {
+		for _, pod := range p.outdated {
 			created = pods.Latest(created, pod.CreationTimestamp.Time)
 		}
 	}
@@ -171,20 +171,20 @@ func (s steering) newestOutdated() (created time.Time) {
 
 // mayBeRollback reports whether the StatefulSet has had its template before. Kubernetes before 1.37
 // never advances currentRevision with OnDelete, so a pod that has survived counts as a sign, too.
-func (s steering) mayBeRollback(z *zone) bool {
+func (s steering) mayBeRollback(p *part) bool {
 	newestOutdated := s.newestOutdated()
-	isSurvivor := func(pod member) bool { return z.isUpdated(pod) && pod.CreationTimestamp.Time.Before(newestOutdated) }
-	return z.set.Status.UpdateRevision == z.set.Status.CurrentRevision || slices.ContainsFunc(z.found.replicas, isSurvivor)
+	isSurvivor := func(pod member) bool { return p.isUpdated(pod) && pod.CreationTimestamp.Time.Before(newestOutdated) }
+	return p.set.Status.UpdateRevision == p.set.Status.CurrentRevision || slices.ContainsFunc(p.found.replicas, isSurvivor)
 }
 
 // lastStep returns when a pod was last created, or a StatefulSet was last edited. Without it, a pod
 // that has been ready for months and misses one request would call for a person at once.
 func (s steering) lastStep() (last time.Time) {
-	for _, z := range s.zones {
-		for _, pod := range z.found.replicas {
+	for _, p := range s.parts {
+		for _, pod := range p.found.replicas {
 			last = pods.Latest(last, pod.CreationTimestamp.Time)
 		}
-		last = pods.Latest(last, pods.LastWrite(z.set.StatefulSet, ""))
+		last = pods.Latest(last, pods.LastWrite(p.set.StatefulSet, ""))
 	}
 	return last
 }
@@ -193,19 +193,19 @@ func kubectlFor(set statefulSet) string { return "kubectl -n " + cmp.Or(set.Name
 
 // askAbout tells a person what to do about a pod that blocks the update.
 func (s steering) askAbout(pod member) plan.Result {
-	z := s.zoneOf[pod.Pod]
-	kubectl := kubectlFor(z.set)
-	wait := s.waitForPod(z, pod)
+	p := s.partOf[pod.Pod]
+	kubectl := kubectlFor(p.set)
+	wait := s.waitForPod(p, pod)
 	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
 	switch {
 	case pod.DeletionTimestamp != nil:
 		advice = fmt.Sprintf("Check its node and its finalizers: %s get pod %s -o yaml", kubectl, pod.Name)
-	case z.isUpdated(pod):
-		if !s.mayBeRollback(z) { // to undo a rollback brings the bad release back
+	case p.isUpdated(pod):
+		if !s.mayBeRollback(p) { // to undo a rollback brings the bad release back
 			advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: "+
-				"%s rollout undo statefulset/%s", kubectl, z.set.Name)
+				"%s rollout undo statefulset/%s", kubectl, p.set.Name)
 		}
-	case !pod.held && !s.facts[pod.Pod].Leader && !z.isStranded(pod) && !s.mayOwnClaims(pod) && s.roomFor(pod) > 0:
+	case !pod.held && !s.facts[pod.Pod].Leader && !p.isStranded(pod) && !s.mayOwnClaims(pod) && s.roomFor(pod) > 0:
 		advice = fmt.Sprintf("If that lasts, and the application can spare the pod, replace it: %s delete pod %s",
 			kubectl, pod.Name)
 		wait.Delete = wait.Object

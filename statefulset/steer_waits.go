@@ -37,23 +37,23 @@ func (s steering) waits(first ...plan.Result) plan.Result {
 	for _, wait := range result.Actions {
 		isNamed[wait.Target()] = true
 	}
-	for _, z := range s.zones {
-		result.Wake = plan.Earliest(result.Wake, s.wake, z.found.nextAvailable)
-		for _, pod := range generic.Without(z.found.replicas, member.reliablyAvailable) {
-			if wait := s.waitForPod(z, pod); !isNamed[wait.Object] {
+	for _, p := range s.parts {
+		result.Wake = plan.Earliest(result.Wake, s.wake, p.found.nextAvailable)
+		for _, pod := range generic.Without(p.found.replicas, member.reliablyAvailable) {
+			if wait := s.waitForPod(p, pod); !isNamed[wait.Object] {
 				result.Actions = append(result.Actions, wait)
 			}
 			if facts := s.facts[pod.Pod]; pod.ready && (facts.Unknown || facts.Behind) {
 				result.Wake = plan.Earliest(result.Wake, s.now.Add(factsPeriod))
 			}
 		}
-		result.Actions = append(result.Actions, waitForScaling(z.set, z.found)...)
+		result.Actions = append(result.Actions, waitForScaling(p.set, p.found)...)
 	}
 	return pods.SummarizeWaits(result)
 }
 
 // waitForPod says why a pod is down.
-func (s steering) waitForPod(z *zone, pod member) plan.Wait {
+func (s steering) waitForPod(p *part, pod member) plan.Wait {
 	switch {
 	case pod.DeletionTimestamp != nil:
 		return waitFor(plan.WaitPodGone, pod.Pod, "pod %s is being deleted", pod.Name)
@@ -70,12 +70,12 @@ func (s steering) waitForPod(z *zone, pod member) plan.Wait {
 		wait.Until = steadyAt(pod)
 		return wait
 	}
-	return waitUntilAvailable(z.set, z.found, pod)
+	return waitUntilAvailable(p.set, p.found, pod)
 }
 
 // waitForResume names the first StatefulSet that has an outdated pod.
 func (s steering) waitForResume(pause string) plan.Result {
-	sts := s.firstOutdatedZone().set.StatefulSet
+	sts := s.firstOutdatedPart().set.StatefulSet
 	return plan.Result{Actions: []plan.Action{waitFor(plan.WaitPaused, sts, "the update is paused: %s", pause)}}
 }
 
