@@ -26,7 +26,7 @@ func createNewReplicaSet(
 	rs := newReplicaSet(d, name, hashOf(collisionCount))
 	revisions.RecordRequest(&rs.ObjectMeta, &d.Spec.Template)
 	size := min(goal.updated, room(d, sets, nil))
-	if goal.stable != nil && goal.updated < d.desired && replicas(goal.stable) < stableClaim(d, sets, goal) {
+	if goal.stable != nil && goal.updated < d.desired && replicas(goal.stable) < minStablePods(d, sets, goal) {
 		size = 0 // a canary must not take the room that the stable revision needs
 	}
 	setReplicas(d, rs, size)
