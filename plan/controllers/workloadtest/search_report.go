@@ -42,7 +42,7 @@ func (s *search) reportReference(r *run) {
 			"If a field is meant to change in each call, add it to Ignore. " +
 			"If the operator works on a schedule, set Duration."
 	}
-	s.Report = fmt.Sprintf("%s:\n\n%s%s", title, story(r), hint)
+	s.Report = fmt.Sprintf("%s:\n\n%s%s", title, describeRun(r), hint)
 	if r.operator.Life() != nil {
 		s.Report += "\n\n" + s.howToReplay(r)
 		s.noteWaits(r)
@@ -85,7 +85,7 @@ func (s *search) report(failed []*run) {
 		r.problem.shorten()
 		problems++
 		if problems <= mostHistories {
-			fmt.Fprintf(&text, "\n\nrun %s:\n%s", r.fault.name, story(r))
+			fmt.Fprintf(&text, "\n\nrun %s:\n%s", r.fault.name, describeRun(r))
 		} else {
 			fmt.Fprintf(&text, "\n\nrun %s:\n%s", r.fault.name, r.world.names().Number(r.problem.String()))
 		}
@@ -103,9 +103,9 @@ func (s *search) howToReplay(r *run) string {
 	return fmt.Sprintf("To replay a run with the operator's log: go test -v -run '%s'", pattern)
 }
 
-// story tells what has happened since the last edit before the fault, and the problem.
-func story(r *run) string {
-	return r.world.names().Number(r.history.Story(r.fault.edit, r.problem.paths()) + r.problem.String())
+// describeRun tells what has happened since the last edit before the fault, and the problem.
+func describeRun(r *run) string {
+	return r.world.names().Number(r.history.Describe(r.fault.edit, r.problem.paths()) + r.problem.String())
 }
 
 // paths returns the fields that differ.

@@ -116,7 +116,7 @@ func WhyUnhealthy(cluster *subject.Cluster, node *corev1.Node) *finding.Finding 
 	return nil
 }
 
-// IsConditionTaint reports whether a taint comes from an illness of the node.
+// IsConditionTaint reports whether a taint comes from a condition of the node.
 func IsConditionTaint(taint *corev1.Taint) bool {
 	return slices.ContainsFunc(BadConditions, func(i BadCondition) bool { return i.Taint == taint.Key })
 }

@@ -76,9 +76,9 @@ func (h *History) add(text string, changes []state.Change) {
 // A history shows this many blocks before the fault, after the fault, and at its end.
 const blocksBefore, blocksAfter, blocksAtEnd = 5, 10, 6
 
-// Story tells what has happened since an edit, and leaves out the middle of long parts. differing
-// are the paths of the fields that are wrong in the end.
-func (h *History) Story(edit int, differing map[string]bool) string {
+// Describe tells what has happened since an edit, and leaves out the middle of long parts.
+// differing are the paths of the fields that are wrong in the end.
+func (h *History) Describe(edit int, differing map[string]bool) string {
 	blocks := h.Blocks(edit, differing)
 	at := slices.IndexFunc(blocks, func(block string) bool { return strings.Contains(block, " !! ") })
 	skip := func(from, to int) {
