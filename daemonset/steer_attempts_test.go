@@ -179,10 +179,11 @@ func TestSteerReplacesAPodThatHasJustGoneDownLast(t *testing.T) {
 	wantSteer(t, fleet, 1, "delete Pod default/pod-b")
 }
 
-func TestSteerDoesNotAdviseToUndoARollback(t *testing.T) {
+// A plain undo would restore a bad release after a rollback, and after a fix that fails.
+func TestSteerAdvisesNoPlainUndo(t *testing.T) {
 	for revisionAge, advice := range map[time.Duration]string{
-		40 * time.Minute: "rollout undo daemonset/agent",
-		24 * time.Hour:   "describe pod pod-a", // the revision is older than the outdated pod
+		40 * time.Minute: "rollout history daemonset/agent",
+		24 * time.Hour:   "describe pod pod-a wait:", // no more advice: the revision is older than the outdated pod
 	} {
 		fleet := fleetWithOldPods("a", "b")
 		fleet.Revisions[1].CreationTimestamp.Time = now.Add(-revisionAge)

@@ -213,9 +213,10 @@ func (s steering) askAbout(n *steeredNode) plan.Wait {
 	_, isNotReady := n.downSince()
 	advice := fmt.Sprintf("Find the cause with: %s describe pod %s", kubectl, pod.Name)
 	switch {
-	case n.pod != nil && n.pod.updated && s.isReplacing(n) && !s.isRollback: // to undo a rollback brings the bad release back
-		advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: %s rollout undo daemonset/%s",
-			kubectl, s.DaemonSet.Name)
+	case n.pod != nil && n.pod.updated && s.isReplacing(n) && !s.isRollback:
+		// A plain undo would restore the previous revision. After a failed fix, that is a bad release.
+		advice += fmt.Sprintf(". If the template is the cause, correct it, or use rollout undo with --to-revision. "+
+			"Choose a revision that worked from: %s rollout history daemonset/%s", kubectl, s.DaemonSet.Name)
 	case isNotReady:
 		advice = "Repair or delete the node. Find the cause with: kubectl describe node " + n.name
 	case !n.getsNewPod:

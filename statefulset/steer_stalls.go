@@ -169,14 +169,6 @@ func (s steering) newestOutdated() (created time.Time) {
 	return created
 }
 
-// mayBeRollback reports whether the StatefulSet has had its template before. Kubernetes before 1.37
-// never advances currentRevision with OnDelete, so a pod that has survived counts as a sign, too.
-func (s steering) mayBeRollback(p *part) bool {
-	newestOutdated := s.newestOutdated()
-	isSurvivor := func(pod member) bool { return p.isUpdated(pod) && pod.CreationTimestamp.Time.Before(newestOutdated) }
-	return p.set.Status.UpdateRevision == p.set.Status.CurrentRevision || slices.ContainsFunc(p.found.replicas, isSurvivor)
-}
-
 // lastStep returns when a pod was last created, or a StatefulSet was last edited. Without it, a pod
 // that has been ready for months and misses one request would call for a person at once.
 func (s steering) lastStep() (last time.Time) {
@@ -201,10 +193,10 @@ func (s steering) askAbout(pod member) plan.Result {
 	case pod.DeletionTimestamp != nil:
 		advice = fmt.Sprintf("Check its node and its finalizers: %s get pod %s -o yaml", kubectl, pod.Name)
 	case p.isUpdated(pod):
-		if !s.mayBeRollback(p) { // to undo a rollback brings the bad release back
-			advice = fmt.Sprintf("If the new template is the cause, correct it or roll it back: "+
-				"%s rollout undo statefulset/%s", kubectl, p.set.Name)
-		}
+		// A plain undo would restore the previous revision. After a rollback or a failed fix, that
+		// is a bad release, and neither the pods nor the status always show it.
+		advice += fmt.Sprintf(". If the template is the cause, correct it, or use rollout undo with --to-revision. "+
+			"Choose a revision that worked from: %s rollout history statefulset/%s", kubectl, p.set.Name)
 	case !pod.held && !s.facts[pod.Pod].Leader && !p.isStranded(pod) && !s.mayOwnClaims(pod) && s.roomFor(pod) > 0:
 		advice = fmt.Sprintf("If that lasts, and the application can spare the pod, replace it: %s delete pod %s",
 			kubectl, pod.Name)

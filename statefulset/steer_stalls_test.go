@@ -27,6 +27,10 @@ func TestSteerExplainsItself(t *testing.T) {
 			app.StatefulSets[0].ManagedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: now.Add(-duration)}}}
 		}
 	}
+	failingNewPod := func(name string) string {
+		return "describe pod " + name + ". If the template is the cause, correct it, or use rollout undo with --to-revision. " +
+			"Choose a revision that worked from: kubectl -n default rollout history statefulset/a"
+	}
 	for _, tt := range []struct {
 		name, pods string
 		edit       func(input)
@@ -42,22 +46,25 @@ func TestSteerExplainsItself(t *testing.T) {
 		{name: "a pod between two crashes", pods: "oJ",
 			want: "until 2026-01-02T03:05:07Z: pod a-1 is ready, but has crashed and may crash again"},
 		{name: "a template that cannot start", pods: "soW",
-			want: "roll it back: kubectl -n default rollout undo statefulset/a"},
+			want: failingNewPod("a-2")},
 		{name: "a pod that has just failed does not hide it", pods: "xoW",
-			want: "rollout undo statefulset/a"},
+			want: "rollout history statefulset/a"},
 		{name: "a rollback is not undone", pods: "oW",
 			edit: func(app input) { startedAgo(time.Hour)(app.Pods[0]) },
-			want: "Find the cause with: kubectl -n default describe pod a-1"},
+			want: failingNewPod("a-1")},
 		{name: "nor if currentRevision is out of date, and only a survivor shows the rollback", pods: "noW",
 			edit: func(app input) {
 				app.StatefulSets[0].Status.CurrentRevision = "the very first"
 				startedAgo(3 * time.Hour)(app.Pods[1])
 				startedAgo(2 * time.Hour)(app.Pods[2])
 			},
-			want: "Find the cause with: kubectl -n default describe pod a-2"},
+			want: failingNewPod("a-2")},
 		{name: "nor if no pod has survived", pods: "ooW",
 			edit: func(app input) { app.StatefulSets[0].Status.CurrentRevision = "new" },
-			want: "Find the cause with: kubectl -n default describe pod a-2"},
+			want: failingNewPod("a-2")},
+		{name: "nor if the bad release was rolled out, so that nothing shows the rollback", pods: "ooW",
+			edit: func(app input) { app.StatefulSets[0].Status.CurrentRevision = "old" },
+			want: failingNewPod("a-2")},
 		{name: "a new pod that runs is no failure, so the pod that has just failed gets its time", pods: "xoq",
 			want: "pod a-0 is not ready yet; it is replaced when it has been down for brokenAfter, which is 10m0s (and 1 more)"},
 		{name: "nor is a new pod that is ready", pods: "xoc", edit: func(app input) { readyAgo(time.Hour)(app.Pods[2]) },
@@ -81,7 +88,7 @@ func TestSteerExplainsItself(t *testing.T) {
 			},
 			want: "wait: pod a-1 is ready, but has not caught up yet (and 1 more)"},
 		{name: "a new pod that keeps failing and recovering", pods: "oy", edit: editedAgo(30 * time.Minute),
-			want: "rollout undo statefulset/a"},
+			want: "rollout history statefulset/a"},
 		{name: "such pods do not block their rollback", pods: "nxx", edit: editedAgo(30 * time.Minute),
 			want: "delete Pod a-2: the pod is of an old revision, and is not ready"},
 		{name: "such a pod gets half an hour", pods: "oy", edit: editedAgo(29 * time.Minute),
@@ -97,7 +104,7 @@ func TestSteerExplainsItself(t *testing.T) {
 				*app = application("bW", scaledClaims)
 				app.MaxUnavailable = 2
 			},
-			want: "rollout undo statefulset/a"},
+			want: "rollout history statefulset/a"},
 		{name: "nobody is asked if the last old pod has finished", pods: "Wf",
 			edit: func(app input) { *app = application("Wf") },
 			want: "wait: pod a-0 is not ready yet"},

@@ -50,7 +50,7 @@ func TestSteeredStatefulSet(t *testing.T) {
 		"paused":                 {annotation: "{paused: true}", release: "web:2", says: "^Stuck: the update is paused.*Remove paused"},
 		"a member is missing":    {annotation: "{members: [web, db]}", release: "web:2", says: "^Stuck.*db is missing"},
 		"a member was not saved": {annotation: "{members: [web, db]}", release: "web:2", isDump: true, says: "^Unknown"},
-		"a bad release":          {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*rollout undo"},
+		"a bad release":          {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*--to-revision"},
 		"a bad release, and a member was not saved": {
 			annotation: "{members: [web, db]}", release: "missing", isDump: true, says: "^Stuck.*image",
 		},
@@ -83,7 +83,7 @@ func TestSteeredDaemonSet(t *testing.T) {
 		"invalid":          {annotation: "{hold: a}", release: "web:2", says: `^Stuck.*unknown field "hold"`},
 		"invalid, idle":    {annotation: "{hold: a}", release: "web:1", says: `unknown field "hold"`},
 		"held":             {annotation: "{holdNodes: '!canary'}", release: "web:2", says: "is held.*get node .* --show-labels"},
-		"a bad release":    {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*rollout undo"},
+		"a bad release":    {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*--to-revision"},
 		"a rollback":       {release: "unready", rollback: true, says: "^On its way.*should replace pod"},
 		"noise is no step": {release: "web:2", idle: time.Hour, isNoisy: true, says: "^Stuck.*may not be running"},
 		"a dead node":      {release: "web:2", losesNode: true, idle: 4 * time.Minute, says: "^Stuck: node"},
