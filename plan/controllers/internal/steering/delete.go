@@ -80,7 +80,7 @@ func deletePods(ctx context.Context, c client.Client, next plan.Result, input pl
 		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 			return plan.Assemble(done, waitForChangedPod(pod)), nil // the rest of the plan is out of date
 		case evicts && (errors.Is(err, errNoAnswer) || errors.Is(err, errRetryLater)):
-			cause := err.Error() + ". Check that the PodDisruptionBudget has a current status"
+			cause := err.Error() + ". Check that the PodDisruptionBudget has a current status, and that no webhook is slow"
 			return plan.Assemble(done, waitForBudget(pod, cause)), nil
 		case evicts && apierrors.IsTooManyRequests(err):
 			// Go on with the broken pods: they may be what uses up the budget.

@@ -96,6 +96,25 @@ func TestSlowDeletion(t *testing.T) {
 	}
 }
 
+// A timeout does not show that the budget is the cause.
+func TestSlowEvictionNamesWebhooks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		clients := withCache("ooo", "ooo")
+		clients.calls.SubResourceCreate = func(
+			ctx context.Context, _ client.Client, _ string, _, _ client.Object, _ ...client.SubResourceCreateOption,
+		) error {
+			<-ctx.Done()
+			return ctx.Err()
+		}
+		app := heldLeader
+		app.Evict = true
+		steered, err := controllers.Steer(t.Context(), clients, app)
+		if said := fmt.Sprint(steered.Plan.Actions); err != nil || !steered.Plan.Empty() || !strings.Contains(said, "webhook") {
+			t.Errorf("got %s (%v)", said, err)
+		}
+	})
+}
+
 func TestSlowReadDeletesNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		clients := withCache("ooo", "ooo")
