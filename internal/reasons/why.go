@@ -280,7 +280,8 @@ var (
 		"The update strategy has stopped all old pods before a new pod is ready.",
 		"Use maxSurge 1 and maxUnavailable 0, or run more replicas.")
 	PodTerminating = define("PodTerminating",
-		"A pod is terminating. The pod is stuck when its grace period has ended. With a grace period of more than 12 hours, it is stuck 10 minutes after its deletion.",
+		"A pod is terminating. The pod is stuck one minute after its grace period has ended. "+
+			"It is also stuck after 10 minutes, as long as 12 hours or more of that period remain.",
 		"Wait, check the preStop hook of the pod, or check the kubelet of its node.")
 	FinalizerPending = define("FinalizerPending",
 		"An object is being deleted, and a finalizer remains.",
