@@ -92,3 +92,13 @@ func TestReplaceBrokenPodsSparesAPodThatStillRuns(t *testing.T) {
 		t.Errorf("got %v, want no deletion, and a request for a person", result.Actions)
 	}
 }
+
+// The old pod counts as broken in nine minutes. Then it still has to wait for the new pod.
+func TestReplaceBrokenPodsDoesNotWakeInVain(t *testing.T) {
+	c := updated(2)
+	c.pod(0, startedAgo(2*time.Hour), notReadyFor(time.Minute), runningFor(2*time.Hour))
+	c.pod(1, c.runs("app:2"), startedAgo(time.Hour), unready, neverStarted)
+	if wake := c.plan(t, statefulset.Policy{ReplaceBrokenPods: true}).Wake; !wake.IsZero() {
+		t.Errorf("the plan wakes at %v, when it has nothing to do", wake)
+	}
+}

@@ -357,9 +357,10 @@ func (p planned) onlyBrokenPodsAreReplaced() error {
 		})
 		since := cmp.Or(pods.Condition(blocker, corev1.PodReady).LastTransitionTime.Time, blocker.CreationTimestamp.Time)
 		broken := since.Add(10 * time.Minute)
-		if len(down) <= allowed && !mayLead || losesNothing || !p.Now.Before(broken) && len(unfinished) < allowed {
+		hasRoom := len(unfinished) < allowed
+		if len(down) <= allowed && !mayLead || losesNothing || !p.Now.Before(broken) && hasRoom {
 			want = blocker
-		} else if p.Now.Before(broken) && (p.Wake.IsZero() || p.Wake.After(broken)) {
+		} else if hasRoom && (p.Wake.IsZero() || p.Wake.After(broken)) {
 			return fmt.Errorf("%s is broken at %v, and the plan wakes at %v", blocker.Name, broken, p.Wake)
 		}
 	}
