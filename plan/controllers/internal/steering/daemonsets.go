@@ -150,11 +150,7 @@ func (s *fleetSteerer) carryOut(ctx context.Context, fleet daemonset.Fleet, next
 			return waitForCache(ds), err
 		}
 	}
-	input := planInput{readAt: time.Now(), working: map[string]bool{}}
-	for _, pod := range fleet.Pods {
-		input.working[pod.Name] = isReady(pod)
-	}
-	done, err := deletePods(ctx, s.clients.GetClient(), next, input)
+	done, err := deletePods(ctx, s.clients.GetClient(), next, planInput{readAt: time.Now()})
 	s.known[key].own = deletedBy(done)
 	if err != nil && !apierrors.IsForbidden(err) {
 		delete(s.known, key) // the pod may have been deleted all the same
