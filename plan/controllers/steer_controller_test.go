@@ -146,7 +146,8 @@ func TestSteerBesideKubernetes(t *testing.T) {
 	})
 
 	t.Run("members that are written one by one, and one that is missing", func(t *testing.T) {
-		const settings = "members: [ring-west, ring-east], updateLast: active"
+		const members = "members: [ring-west, ring-east]"
+		const settings = members + ", updateLast: active"
 		sets := steeredSets(t, c, "{"+settings+"}", 1, "ring-west")
 		awaitEvent(t, c, "ring-west", "InvalidSteering", "StatefulSet ring-east is missing")
 		sets = append(sets, steeredSets(t, c, "{paused: true, "+settings+"}", 1, "ring-east")...)
@@ -154,9 +155,8 @@ func TestSteerBesideKubernetes(t *testing.T) {
 		setImage(t, c, sets[0], "slow:2")
 		awaitEvent(t, c, "ring-west", "Paused", "ring-east")
 		awaitEvent(t, c, "ring-west", "NoLeader", `"active" matches no pod`)
-		labelPod(t, c, "ring-west-0", `{"active":"true"}`)
 		setImage(t, c, sets[1], "slow:2")
-		annotate(t, c, "{"+settings+"}", sets[1])
+		annotate(t, c, "{"+members+", updateLast: app=ring-west}", sets...) // a new label would cost a minute
 		history.expect(t, 1, "ring-east-0 ring-west-0")
 	})
 

@@ -45,15 +45,15 @@ var etcdDatabases atomic.Int32
 func startEtcd(t *testing.T, c *testenv.Cluster, isSteered bool) *etcdDatabase {
 	t.Helper()
 	number := etcdDatabases.Add(1)
-	name, strategy, annotations := fmt.Sprint("etcd", number), "RollingUpdate", ""
+	name, strategy := fmt.Sprint("etcd", number), "RollingUpdate"
 	if isSteered {
-		strategy, annotations = "OnDelete", `kubeplan.io/steer: "{updateLast: role=leader, evict: true}"`
+		strategy = "OnDelete"
 	}
 	db := &etcdDatabase{t: t, cluster: c}
 	db.set = c.Apply(t, fmt.Sprintf(`
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: %s, annotations: {%s}}
+metadata: {name: %s}
 spec:
   replicas: 3
   podManagementPolicy: Parallel
@@ -62,7 +62,7 @@ spec:
   template:
     metadata: {labels: {app: %[1]s}}
     spec: {nodeName: loopback, containers: [{name: main, image: "etcd:1"}]}
-`, name, annotations, strategy))[0].(*appsv1.StatefulSet)
+`, name, strategy))[0].(*appsv1.StatefulSet)
 
 	// With an address of its own, nothing else takes the ports of a member that restarts.
 	urls := freeURLs(t, fmt.Sprint("127.0.1.", 1+number%250), 6)

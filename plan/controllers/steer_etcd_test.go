@@ -163,6 +163,9 @@ type etcdFigures struct {
 func (r *etcdRun) play(t *testing.T, c *testenv.Cluster, scene func(*etcdRun)) {
 	r.t, r.db = t, startEtcd(t, c, r.isSteered)
 	r.db.moveLeader(r.leader)
+	if r.isSteered { // only now, because steering waits for a minute if it sees the leader move
+		annotate(t, c, "{updateLast: role=leader, evict: true}", r.db.set)
+	}
 	r.history = watchPods(t, c, r.db.set.Name+"-")
 	firstTerm, start := r.db.term(), time.Now()
 

@@ -9,12 +9,8 @@ import (
 )
 
 // SetReconciler returns the controller of StatefulSets without a manager.
-func SetReconciler(clients Clients, recorder record.EventRecorder) (reconcile.Reconciler, error) {
-	wait, err := leaderWait()
-	return &steerer{
-		clients: clients, reporter: reporterFor("StatefulSet", recorder),
-		leaderWait: wait, leaders: map[client.ObjectKey]*leaders{},
-	}, err
+func SetReconciler(clients Clients, recorder record.EventRecorder) reconcile.Reconciler {
+	return &steerer{clients: clients, reporter: reporterFor("StatefulSet", recorder), leaders: map[client.ObjectKey]*leaders{}}
 }
 
 func reporterFor(kind string, recorder record.EventRecorder) *steerReporter {

@@ -3,8 +3,8 @@ package steering
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -14,27 +14,19 @@ import (
 
 // This file slows an update down while the labels may not show the real leader. If the node of the
 // leader dies, its pod keeps its label and looks ready, and the application promotes another pod.
-// Then two pods match updateLast, and the real leader could be the next to go. In a switchover, no
-// pod matches for a moment.
+// Then two pods match updateLast, or a labeler moves the label to the new leader. In both cases, a
+// further deletion could cost the quorum. In a switchover, no pod may match for a moment.
 
-// leaderWait returns how long the leader is unclear after a change. Kubernetes takes 50 seconds to
-// notice a dead node. The variable is only for tests, which run the whole program.
-func leaderWait() (time.Duration, error) {
-	const variable = "KUBEPLAN_TEST_LEADER_WAIT"
-	wait, err := time.ParseDuration(cmp.Or(os.Getenv(variable), "1m"))
-	if err != nil {
-		return 0, fmt.Errorf("the environment variable %s: %w", variable, err)
-	}
-	return wait, nil
-}
+// leaderWait is how long the leader is unclear after a change. Kubernetes takes 50 seconds to notice
+// a dead node.
+const leaderWait = time.Minute
 
 // leaders is what this process has seen of the pods of one group that match updateLast.
 type leaders struct {
 	selector string
-	wait     time.Duration
 
 	isSeen, hasMatched bool
-	matching           int
+	matching           []string // the sorted names of the pods
 	changed            time.Time
 	heldSince          time.Time // when the next deletion was first held back, or zero
 }
@@ -42,17 +34,17 @@ type leaders struct {
 // delay returns the plan of a step without the deletions of ready pods, while the leader is
 // unclear. Other pods are still deleted, because a doubt must not stop a repair.
 func (l *leaders) delay(step steeringStep, now time.Time) plan.Result {
-	l.observe(step.countLeaders(), now)
-	end := l.changed.Add(l.wait)
+	l.observe(step.leaderNames(), now)
+	end := l.changed.Add(leaderWait)
 	if !now.Before(end) || len(step.Actions) == 0 {
 		l.heldSince = time.Time{}
 	}
 	if !l.heldSince.IsZero() { // labels that flap must not block the update
-		end = plan.Earliest(end, l.heldSince.Add(2*l.wait))
+		end = plan.Earliest(end, l.heldSince.Add(2*leaderWait))
 	}
 	result := step.Result
 	if !now.Before(end) {
-		if l.matching == 0 && step.hasOutdatedPod() {
+		if len(l.matching) == 0 && step.hasOutdatedPod() {
 			result.Events = append(result.Events, l.noLeader())
 		}
 		return result
@@ -60,7 +52,7 @@ func (l *leaders) delay(step steeringStep, now time.Time) plan.Result {
 	result.Actions = slices.Clone(result.Actions)
 	for i, action := range result.Actions {
 		if deletion, isDeletion := action.(plan.Delete); isDeletion && isReady(step.pods[deletion.Object.Name]) {
-			result.Actions[i] = l.waitForLeader(deletion.Object)
+			result.Actions[i] = l.waitForLeader(deletion.Object, end)
 			l.heldSince = cmp.Or(l.heldSince, now)
 		}
 	}
@@ -70,20 +62,29 @@ func (l *leaders) delay(step steeringStep, now time.Time) plan.Result {
 
 // observe notes a change. A new process has seen none, so several leaders at first sight count as
 // one.
-func (l *leaders) observe(matching int, now time.Time) {
-	if l.isSeen && matching != l.matching || !l.isSeen && matching > 1 {
+func (l *leaders) observe(matching []string, now time.Time) {
+	if l.isSeen && !slices.Equal(matching, l.matching) || !l.isSeen && len(matching) > 1 {
 		l.changed = now
 	}
 	l.isSeen, l.matching = true, matching
-	l.hasMatched = l.hasMatched || matching > 0
+	l.hasMatched = l.hasMatched || len(matching) > 0
 }
 
 // noteDeletion lets the next deletion wait for the whole time again.
 func (l *leaders) noteDeletion() { l.heldSince = time.Time{} }
 
-func (l *leaders) waitForLeader(pod plan.Ref) plan.Wait {
-	reason := fmt.Sprintf("the leader is unclear, because the number of pods that match updateLast %q is now %d: "+
-		"no ready pod is deleted for %s", l.selector, l.matching, l.wait)
+// waitForLeader names the end of the wait, so each change of the leader is a new event. "kubeplan
+// why" relies on that: steering acts at most leaderWait after the newest one.
+func (l *leaders) waitForLeader(pod plan.Ref, end time.Time) plan.Wait {
+	matching := "no pod"
+	if len(l.matching) == 1 {
+		matching = "pod " + l.matching[0]
+	} else if len(l.matching) > 1 {
+		matching = "pods " + strings.Join(l.matching, ", ")
+	}
+	reason := fmt.Sprintf("the leader may have changed: updateLast %q now matches %s. "+
+		"An old leader on a dead node still looks ready, so no ready pod is deleted before %s",
+		l.selector, matching, end.UTC().Format(time.RFC3339))
 	return plan.Wait{For: plan.WaitPodVetoed, Object: pod, Reason: reason}
 }
 
@@ -95,16 +96,17 @@ func (l *leaders) noLeader() plan.Event {
 	return plan.Warning(reasonNoLeader, "updateLast %q matches no pod, so the leader may be replaced first: %s", l.selector, advice)
 }
 
-// countLeaders does not use the facts of the plan, which has none while a status is out of date.
-func (s steeringStep) countLeaders() (count int) {
+// leaderNames does not use the facts of the plan, which has none while a status is out of date.
+func (s steeringStep) leaderNames() (names []string) {
 	for _, set := range s.app.StatefulSets {
 		for _, pod := range controlledBy(set, s.app.Pods) {
 			if pod.DeletionTimestamp == nil && s.app.Facts(pod).Leader {
-				count++
+				names = append(names, pod.Name)
 			}
 		}
 	}
-	return count
+	slices.Sort(names)
+	return names
 }
 
 // hasOutdatedPod reports whether a pod has yet to be deleted.

@@ -44,6 +44,41 @@ func TestUnclearLeader(t *testing.T) {
 		p.expectPhrase("delete Pod db-1")
 		p.expect("NoLeader")
 	})
+	withProgram(t, "the label moves between two steps", "ooo", paused, func(p *program) {
+		begin(p)
+		p.setRole(0, "follower")
+		p.setRole(2, "leader")
+		p.run(2 * time.Minute)
+		p.expect("LeaderUnclear", "0s")
+		p.expectPhrase(`"role=leader" now matches pod db-2`)
+		p.expectPhrase("no ready pod is deleted before 2000-01-01T00:01:00Z")
+		p.expect("SteeredDelete", "1m0s")
+	})
+	withProgram(t, "one of two labels moves", "oooo", paused, func(p *program) {
+		p.setRole(0, "leader")
+		p.setRole(2, "leader")
+		p.run(time.Hour)
+		p.annotate(leaderLast)
+		p.setRole(2, "follower")
+		p.setRole(3, "leader")
+		p.run(2 * time.Minute)
+		p.expectPhrase("now matches pods db-0, db-3")
+		p.expect("SteeredDelete", "1h1m0s")
+	})
+	withProgram(t, "a good release does not wait, although it moves the leader", "ooo", paused, func(p *program) {
+		begin(p)
+		p.run(time.Second)
+		for _, ordinal := range []int{2, 1, 0} {
+			if ordinal == 0 {
+				p.setRole(2, "leader")
+			}
+			p.recreate(ordinal)
+			p.run(time.Second)
+		}
+		p.run(time.Hour)
+		p.expect("SteeredDelete", "0s", "1s", "2s")
+		p.expect("LeaderUnclear")
+	})
 	withProgram(t, "the leader is lost", "ooo", paused, func(p *program) {
 		begin(p)
 		p.setRole(0, "follower")
@@ -87,11 +122,9 @@ func TestUnclearLeader(t *testing.T) {
 	})
 	withProgram(t, "labels that flap delay each deletion by two minutes", "ooo", paused, func(p *program) {
 		begin(p)
-		replacement := p.pod(2)
-		replacement.ResourceVersion, replacement.Labels[appsv1.StatefulSetRevisionLabel] = "", "n"
 		for i := range 15 {
 			if i == 7 {
-				succeed(p.t, p.store.Create(p.t.Context(), replacement))
+				p.recreate(2)
 			}
 			p.setRole(0, []string{"follower", "leader"}[i%2])
 			p.run(20 * time.Second)

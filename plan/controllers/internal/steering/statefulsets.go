@@ -24,9 +24,6 @@ import (
 // addSetSteering adds the controller for steered StatefulSets.
 func addSetSteering(mgr ctrl.Manager, clients kubernetes.Interface, dryRun bool) (err error) {
 	s := &steerer{clients: mgr, dryRun: dryRun, leaders: map[client.ObjectKey]*leaders{}}
-	if s.leaderWait, err = leaderWait(); err != nil {
-		return err
-	}
 	if s.reporter, err = newSteerReporter(mgr, clients, "StatefulSet", dryRun); err != nil {
 		return err
 	}
@@ -41,9 +38,7 @@ type steerer struct {
 	clients  Clients
 	reporter *steerReporter
 	dryRun   bool
-
-	leaderWait time.Duration
-	leaders    map[client.ObjectKey]*leaders // by the first member of a group
+	leaders  map[client.ObjectKey]*leaders // by the first member of a group
 }
 
 // groupInterval is when to look at an unfinished group again. No event reaches the other members
@@ -112,7 +107,7 @@ func (s *steerer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 func (s *steerer) leadersOf(first *appsv1.StatefulSet, selector string) *leaders {
 	key := client.ObjectKeyFromObject(first)
 	if s.leaders[key] == nil || s.leaders[key].selector != selector {
-		s.leaders[key] = &leaders{selector: selector, wait: s.leaderWait}
+		s.leaders[key] = &leaders{selector: selector}
 	}
 	return s.leaders[key]
 }

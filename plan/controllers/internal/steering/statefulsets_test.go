@@ -35,9 +35,7 @@ func withProgram(t *testing.T, name, pods, annotation string, test func(*program
 	t.Run(name, func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			p := &program{t: t, store: storeOf(pods), recorder: record.NewFakeRecorder(100), start: time.Now()}
-			var err error
-			p.reconciler, err = steering.SetReconciler(staleClients{live: p.store}, p.recorder)
-			succeed(t, err)
+			p.reconciler = steering.SetReconciler(staleClients{live: p.store}, p.recorder)
 			p.annotate(annotation)
 			test(p)
 		})
@@ -117,9 +115,23 @@ func (p *program) setRole(ordinal int, role string) {
 	succeed(p.t, p.store.Update(p.t.Context(), pod))
 }
 
-func (p *program) setUnready(ordinal int) {
+func (p *program) setUnready(ordinal int) { p.setReadiness(ordinal, corev1.ConditionFalse) }
+func (p *program) setReady(ordinal int)   { p.setReadiness(ordinal, corev1.ConditionTrue) }
+
+func (p *program) setReadiness(ordinal int, status corev1.ConditionStatus) {
 	p.t.Helper()
 	pod := p.pod(ordinal)
-	pod.Status.Conditions[0].Status, pod.Status.Conditions[0].LastTransitionTime = corev1.ConditionFalse, metav1.Now()
+	pod.Status.Conditions[0].Status, pod.Status.Conditions[0].LastTransitionTime = status, metav1.Now()
 	succeed(p.t, p.store.Status().Update(p.t.Context(), pod))
+}
+
+// recreate creates an updated pod in place of a deleted one. The pod has just become ready.
+func (p *program) recreate(ordinal int) {
+	p.t.Helper()
+	pod := &corev1.Pod{}
+	name := client.ObjectKey{Namespace: "shop", Name: fmt.Sprint("db-", ordinal)}
+	succeed(p.t, storeOf(strings.Repeat("n", ordinal+1)).Get(p.t.Context(), name, pod))
+	pod.ResourceVersion, pod.UID, pod.CreationTimestamp = "", pod.UID+"-new", metav1.Now()
+	succeed(p.t, p.store.Create(p.t.Context(), pod))
+	p.setReady(ordinal)
 }
