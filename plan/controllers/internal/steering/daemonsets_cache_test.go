@@ -121,12 +121,41 @@ func TestDeadlineOfADaemonSet(t *testing.T) {
 		}
 	}
 	fleet.Revisions = []*appsv1.ControllerRevision{{ObjectMeta: owned("new"), Revision: 3}, {ObjectMeta: owned("old"), Revision: 2}}
-	fleet.Pods = []*corev1.Pod{{ObjectMeta: owned("new")}, {}} // the second is of another workload
-	if updates := updatesOfFleet(fleet); len(updates) > 0 {
-		t.Errorf("without an outdated pod, the updates are %v", updates)
-	}
-	fleet.Pods[1] = &corev1.Pod{ObjectMeta: owned("old"), Spec: corev1.PodSpec{TerminationGracePeriodSeconds: new(int64(3600))}}
-	if updates := updatesOfFleet(fleet); len(updates) != 1 || updates[0].deadline != 90*time.Minute {
-		t.Errorf("the updates are %v, want one with the grace period of the old pod", updates)
+	var (
+		foreign = &corev1.Pod{Spec: corev1.PodSpec{NodeName: "b"}}
+		old     = &corev1.Pod{ObjectMeta: owned("old"), Spec: corev1.PodSpec{NodeName: "b", TerminationGracePeriodSeconds: new(int64(3600))}}
+		unready = &corev1.Pod{ObjectMeta: owned("new"), Spec: corev1.PodSpec{NodeName: "b"}}
+		nodes   = fleet.Nodes
+		clock   progress
+		now     = time.Now()
+	)
+	for _, step := range []struct {
+		name       string
+		pod        *corev1.Pod // of the node b
+		isNodeGone bool
+		isIdle     bool
+		deadline   time.Duration
+	}{
+		{name: "no pod was outdated", pod: unready},
+		{name: "the pod is of another workload", pod: foreign},
+		{name: "an old pod with a long grace period", pod: old, deadline: 90 * time.Minute},
+		{name: "its replacement is missing", pod: foreign, deadline: 30*time.Minute + 30*time.Second},
+		{name: "its replacement is not ready", pod: unready, deadline: 30*time.Minute + 30*time.Second},
+		{name: "the node is deleted", pod: foreign, isNodeGone: true},
+		{name: "another update", pod: old, deadline: 90 * time.Minute},
+		{name: "the template no longer selects the node", pod: foreign, isIdle: true},
+		{name: "a later pod on that node is not ready", pod: unready},
+	} {
+		fleet.Pods, fleet.Nodes = []*corev1.Pod{step.pod}, nodes
+		if step.isNodeGone {
+			fleet.Nodes = nodes[:1]
+		}
+		outcome := steerOutcome{updates: updatesOfFleet(fleet)}
+		if !step.isIdle {
+			outcome.done.Actions = []plan.Action{plan.Wait{For: plan.WaitPodReady}}
+		}
+		if deadline := max(0, clock.advance(outcome, nil, now).Sub(now)); deadline != step.deadline {
+			t.Errorf("%s: the deadline is %v, want %v", step.name, deadline, step.deadline)
+		}
 	}
 }

@@ -68,6 +68,65 @@ func TestUpdateWithoutProgressAsksForAPerson(t *testing.T) {
 	})
 }
 
+// No pod is outdated in these cases, so no planner asks for a person.
+func TestFailureOfTheLastPodAsksForAPerson(t *testing.T) {
+	const asked = "ManualActionRequired"
+	replaceFirstPod := func(p *program) {
+		p.run(time.Second)
+		p.recreate(0)
+	}
+	for _, pods := range []string{"o", "onn"} {
+		withProgram(t, "the new pod is not ready: "+pods, pods, "{}", func(p *program) {
+			replaceFirstPod(p)
+			p.setUnready(0)
+			p.run(time.Hour)
+			p.expect(asked, "30m30s")
+		})
+	}
+	withProgram(t, "no new pod is created", "onn", "{}", func(p *program) {
+		p.run(time.Hour)
+		p.expect(asked, "30m30s")
+	})
+	withProgram(t, "the new pod is ready between its crashes", "o", "{}", func(p *program) {
+		replaceFirstPod(p)
+		for range 7 {
+			p.setReady(0)
+			p.run(5 * time.Second)
+			p.setUnready(0)
+			p.run(295 * time.Second)
+		}
+		p.expect(asked, "30m30s")
+	})
+	withProgram(t, "the new pod fails within minReadySeconds", "o", "{}", func(p *program) {
+		p.editSet(func(set *appsv1.StatefulSet) { set.Spec.MinReadySeconds = 600 })
+		replaceFirstPod(p)
+		p.run(9 * time.Minute)
+		p.setUnready(0)
+		p.run(time.Hour)
+		p.expect(asked, "40m30s")
+	})
+	withProgram(t, "a pod fails after the update has ended", "onn", "{}", func(p *program) {
+		replaceFirstPod(p)
+		p.run(2 * time.Minute)
+		p.setUnready(0)
+		p.run(time.Hour)
+		p.expect(asked)
+	})
+	withProgram(t, "a pod fails that the update has not replaced", "onn", "{}", func(p *program) {
+		replaceFirstPod(p)
+		p.setUnready(1)
+		p.run(time.Hour)
+		p.expect(asked)
+	})
+	withProgram(t, "a scale-down removes the replaced pod", "nno", "{}", func(p *program) {
+		p.run(time.Second)
+		p.editSet(func(set *appsv1.StatefulSet) { set.Spec.Replicas = new(int32(2)) })
+		p.setUnready(1)
+		p.run(time.Hour)
+		p.expect(asked)
+	})
+}
+
 func TestUpdateWithoutMinReadySecondsGetsOneWarning(t *testing.T) {
 	withProgram(t, "without", "nnn", "{}", func(p *program) {
 		p.run(time.Hour)
