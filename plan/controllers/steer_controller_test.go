@@ -52,8 +52,9 @@ func TestSteerBesideKubernetes(t *testing.T) {
 			"--metrics-bind-address=0", "--health-probe-bind-address=0")
 	}
 
-	// This installation has to come first, since no other one may steer its namespace.
+	// These installations have to come first, since no other one may steer their namespace.
 	t.Run("the manual, with Roles only", func(t *testing.T) { testManual(t, c, program) })
+	t.Run("one of two namespaces is gone", func(t *testing.T) { testNamespaceIsGone(t, c, program) })
 
 	vault := steeredSets(t, c, "{updateLast: active=true}", 3, "vault")[0]
 	labelPod(t, c, "vault-2", `{"active":"true"}`)

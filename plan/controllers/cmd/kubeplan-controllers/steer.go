@@ -19,7 +19,8 @@ import (
 const steerLease = "kubeplan-steer"
 
 const namespacesUsage = `With --steer, the namespaces to steer, such as "shop,billing". Roles are then enough, ` +
-	"and the Lease is in the first of them by default. Without this flag, all namespaces are steered."
+	"and the Lease is in the first of them by default. Steering goes on if a namespace is deleted, unless that one has the Lease. " +
+	"Without this flag, all namespaces are steered."
 
 // parseNamespaces reads the flag --namespaces. An empty value is an error: it may come from a
 // variable that is not set, and must not stand for the whole cluster.
