@@ -55,13 +55,19 @@ func (f Field) IsNewer() bool {
 	return slices.Contains(newer, name)
 }
 
-// UnknownFields returns the fields that reading the object has dropped, except those of its status.
+// isDefaultOfPods reports whether the API server sets this value in each pod that lacks the field.
+// Kubernetes 1.38 does that for HTTP probes and hooks. In a template, only a user sets the field.
+func (f Field) isDefaultOfPods() bool { return f.name() == "httpGet.protocol" && f.Value == `"HTTP1"` }
+
+// UnknownFields returns the fields that reading the object has dropped, except those of its status
+// and those that the API server restores.
 func (i Item) UnknownFields() (unknown []Field) {
 	if i.Object == nil {
 		return nil
 	}
 	add := func(f Field) {
-		if !strings.HasPrefix(f.Path, "status.") && !(i.isSaved && slices.Contains(removed, f.Path)) {
+		isRestored := i.Ref.Kind == "Pod" && f.isDefaultOfPods()
+		if !strings.HasPrefix(f.Path, "status.") && !isRestored && !(i.isSaved && slices.Contains(removed, f.Path)) {
 			unknown = append(unknown, f)
 		}
 	}
