@@ -39,6 +39,7 @@ const assumedToExist = "whether %s exists (%s). The forecast assumes that it exi
 // noteAssumptions says what the new pods of a workload need, and what could not be checked of that.
 func (s *scene) noteAssumptions(m *member) {
 	s.noteAutoscaler(m)
+	s.notePartition(m)
 	if !m.HasNewPods {
 		return
 	}
