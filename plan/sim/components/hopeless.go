@@ -83,17 +83,15 @@ func missingVariable(c corev1.Container) string {
 }
 
 // isProbedInVain reports whether a probe names a port that the container does not have. Then the
-// container never becomes ready.
-func isProbedInVain(c corev1.Container) bool {
-	return slices.ContainsFunc([]*corev1.Probe{c.ReadinessProbe, c.StartupProbe}, func(probe *corev1.Probe) bool {
-		var port intstr.IntOrString
-		switch {
-		case probe == nil:
-		case probe.HTTPGet != nil:
-			port = probe.HTTPGet.Port
-		case probe.TCPSocket != nil:
-			port = probe.TCPSocket.Port
-		}
-		return port.Type == intstr.String && !slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == port.StrVal })
-	})
+// probe never succeeds. It may be nil.
+func isProbedInVain(c corev1.Container, probe *corev1.Probe) bool {
+	var port intstr.IntOrString
+	switch {
+	case probe == nil:
+	case probe.HTTPGet != nil:
+		port = probe.HTTPGet.Port
+	case probe.TCPSocket != nil:
+		port = probe.TCPSocket.Port
+	}
+	return port.Type == intstr.String && !slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == port.StrVal })
 }
