@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -26,6 +25,17 @@ type keyMount struct {
 	isLeftOut bool
 }
 
+// keysOf returns how a volume turns the keys of one ConfigMap or Secret into files.
+func keysOf(v corev1.Volume) (items []corev1.KeyToPath, defaultMode *int32, isKeyed bool) {
+	switch {
+	case v.ConfigMap != nil:
+		return v.ConfigMap.Items, v.ConfigMap.DefaultMode, true
+	case v.Secret != nil:
+		return v.Secret.Items, v.Secret.DefaultMode, true
+	}
+	return nil, nil, false
+}
+
 // keyMountsOf returns the single files that a workload mounts, unless they are optional. The
 // workload may be nil.
 func keyMountsOf(workload plan.Object) (found []keyMount) {
@@ -36,12 +46,11 @@ func keyMountsOf(workload plan.Object) (found []keyMount) {
 	for _, c := range pods.Containers(&template.Spec) {
 		for _, mount := range c.VolumeMounts {
 			volume, file := objects.Volume(&template.Spec, mount.Name), path.Clean(mount.SubPath)
-			if file == "." || volume.Secret == nil && volume.ConfigMap == nil {
+			items, _, isKeyed := keysOf(volume)
+			if file == "." || !isKeyed {
 				continue
 			}
 			source := pods.VolumeSources(volume)[0]
-			items := slices.Concat(generic.Deref(volume.Secret, corev1.SecretVolumeSource{}).Items,
-				generic.Deref(volume.ConfigMap, corev1.ConfigMapVolumeSource{}).Items)
 			isItem := func(item corev1.KeyToPath) bool { return strings.HasPrefix(item.Path+"/", file+"/") }
 			if source.IsOptional || slices.ContainsFunc(items, isItem) { // no pod starts without the key of an item
 				continue
