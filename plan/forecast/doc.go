@@ -32,7 +32,8 @@
 //     scheduler, the new pod can use it too. Existing pods show how long containers take to start.
 //     A pod that keeps crashing, or cannot pull its image, stays broken.
 //   - Nothing shows how fast a program stops. The forecast assumes one second after its preStop
-//     hook, and says so if a downtime depends on that.
+//     hook, and says so if a downtime or a time limit depends on that. A hook takes as long as it
+//     plainly sleeps, so one that waits for a condition counts as quick.
 //   - An object is missing only if the change removes it, or if a complete list lacks it. In a
 //     saved cluster, the list of a kind in a namespace counts as complete if it is not empty, and
 //     has each object that a ready pod uses.

@@ -2,12 +2,15 @@ package check
 
 import (
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/learn"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 )
@@ -23,9 +26,24 @@ func checkLimits(p *change) (found finding.List) {
 			found.NotChecked("whether %s is done within %s (the limit of --within): its forecast is incomplete", m.Ref, text.Duration(within))
 		case isLate || !m.IsDone():
 			found.Add(finding.Failure, reasons.TimeLimitExceeded, m.Ref, "the workload is not done within %s (the limit of --within)", text.Duration(within))
+		case m.Delay+m.Took()+slowStops(m.Outcome) > within:
+			found.NotChecked("whether the pods of %s stop fast enough for --within %s. The forecast assumes 1s after SIGTERM, "+
+				"but a pod may use its whole grace period", m.Ref, text.Duration(within))
 		}
 	}
 	return found
+}
+
+// slowStops returns how much longer a rollout takes at most if each pod uses its grace period. Pods
+// that stop at the same time count once.
+func slowStops(m *play.Outcome) time.Duration {
+	rounds := sets.New[time.Time]()
+	for _, life := range m.Lives {
+		if !life.Terminating.IsZero() {
+			rounds.Insert(life.Terminating)
+		}
+	}
+	return time.Duration(rounds.Len()) * learn.UnusedGrace(*m.OldTemplate())
 }
 
 // leastAvailable returns how many pods of a workload Options.MinAvailable asks for.

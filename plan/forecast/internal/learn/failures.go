@@ -186,7 +186,8 @@ func (l *Learner) addRefusals(b *Behaviors) (fixed []string) {
 func failureOf(pod *corev1.Pod, status corev1.ContainerStatus, ready time.Duration, now time.Time) (behavior components.Behavior, failed bool) {
 	behavior = assumed
 	patience := pods.Patience
-	if ready != assumed.Ready { // other pods have shown how long it takes
+	isAssumed := ready == assumed.Ready || ready == assumed.Ready+furtherProbes(pods.Container(pod, status.Name))
+	if !isAssumed { // other pods have shown how long it takes
 		patience = 20 * time.Second
 	}
 	if running := status.State.Running; running != nil && !status.Ready && (keepsRestarting(status) || now.Sub(running.StartedAt.Time) > ready+patience) {

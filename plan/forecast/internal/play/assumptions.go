@@ -60,7 +60,7 @@ func (s *scene) noteAssumptions(m *member) {
 func (m *member) noteStopTime() {
 	old := m.OldTemplate()
 	grace := generic.Deref(old.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
-	if m.Outage == 0 || !m.IsDone() || grace <= int64(learn.LongestStop(*old).Seconds())+1 {
+	if m.Outage == 0 || !m.IsDone() || learn.UnusedGrace(*old) == 0 {
 		return
 	}
 	mayWait := m.HasClaims() || len(scheduling.HostPorts(&corev1.Pod{Spec: *old})) > 0

@@ -34,7 +34,7 @@ func (m *member) noteProbes() {
 			continue
 		}
 		patience := objects.GivesUpAfter(probe)
-		if ready := m.behaviors.ReadyAfter(c); ready > patience {
+		if ready := m.behaviors.AnswersAfter(c); ready > patience {
 			m.assume("whether container %s of %s passes its %s within %s. So far the container has needed %s to become ready. "+
 				"The forecast assumes that the probe passes. If it fails, the container restarts again and again",
 				c.Name, m.Ref, name, text.Duration(patience), text.Duration(ready))
