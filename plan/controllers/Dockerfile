@@ -3,7 +3,8 @@
 FROM golang:1.26 AS build
 COPY . /src
 WORKDIR /src/plan/controllers
-RUN CGO_ENABLED=0 go build -o /kubeplan-controllers ./cmd/kubeplan-controllers
+RUN /src/.github/release-modules
+RUN CGO_ENABLED=0 go build -modfile release.mod -o /kubeplan-controllers ./cmd/kubeplan-controllers
 
 FROM gcr.io/distroless/static:nonroot
 COPY --from=build /kubeplan-controllers /
