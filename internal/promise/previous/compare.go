@@ -17,6 +17,7 @@ const (
 	readyAtEnd  = "ready pods at the end"
 	lost        = "lost pods" // see countLoss
 	fewestReady = "fewest ready pods"
+	withdrawn   = "new withdrawn pods" // of other revisions, after a rollback to the first
 	personWaits = "waits for a person"
 	created     = "created pods"
 	downtime    = "pod-minutes of downtime"
@@ -38,6 +39,7 @@ var measures = []measure{
 	{readyAtEnd, isLess},
 	{lost, isMore},
 	{fewestReady, isLess},
+	{withdrawn, isMore},
 	{personWaits, isMore},
 	{created, isMuchMore},
 	{downtime, isMuchMore},

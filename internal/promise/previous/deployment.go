@@ -18,11 +18,13 @@ func playDeployment(h *history) {
 	surge, unavailable := pick(h, "1", "25%", "25%"), pick(h, "0", "0", "25%")
 	policy := fmt.Sprintf("{partition: %s, abortOnDeadline: %t, surgeOnDrain: %t%s}",
 		pick(h, "0", "2", "2", "50%"), pick(h, true, false, false), pick(h, true, false),
-		pick(h, "", "", "", ", podReplacementPolicy: TerminationComplete"))
+		pick(h, "", "", ", podReplacementPolicy: TerminationComplete"))
 	if policy = pick(h, "{}", policy, policy, policy, policy); policy == "{}" {
 		h.addTrait("without a policy")
 	}
 	h.Setup = fmt.Sprintf("%d replicas, maxSurge %s, maxUnavailable %s, policy %s", h.replicas, surge, unavailable, policy)
+	h.stopTime = pick(h, 5*second, 25*second)
+	h.Setup += fmt.Sprintf(", pods stop in %s", h.stopTime)
 	h.addHosts("replicaset", "deployment")
 	h.addQuota(pick(h, 0, 0, 14, 20))
 	h.setTemplate = func(t corev1.PodTemplateSpec) {
@@ -37,7 +39,7 @@ func playDeployment(h *history) {
 		},
 	})
 
-	step := func(e event) { h.step(e, pick(h, 15*second, 3*minute, 3*minute, 3*minute)) }
+	step := func(e event) { h.step(e, pick(h, 2*second, 15*second, 3*minute, 3*minute, 3*minute)) }
 	step(h.release("release", 1, "v2", "v2", "v2", slow, missing, crashesLate))
 	events := h.deploymentEvents()
 	for range pick(h, 1, 2, 3, 4) {
@@ -59,10 +61,13 @@ func (h *history) deploymentEvents() []event {
 		return ""
 	}
 	rollBack := h.release("roll back to", 1, "v1")
+	scaleDown, scaleUp := h.scale(0, setReplicas, 2, 3), h.scale(0, setReplicas, 14, 20)
 	return []event{
 		h.scale(5, setReplicas, 0, 3, 8, 14, 14, 20, 20),
 		h.release("release", 2, "v3", missing),
 		rollBack,
+		h.inQuickSuccession("roll back, and scale", 2, rollBack, scaleUp),
+		h.inQuickSuccession("scale down and up", 3, scaleDown, scaleUp),
 		{"pause", 1, func() string { return pause(true) }},
 		{"resume", 1, func() string { return pause(false) }},
 		{"pause, and roll back to", 1, func() string { return pause(true) + rollBack.happen() }},

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -46,6 +47,7 @@ type history struct {
 	quota       int    // 0 if there is none
 	image       string // of the template
 	setTemplate func(corev1.PodTemplateSpec)
+	stopTime    time.Duration // of a pod that is deleted
 	// reactions are called once a second if an object has changed, or at the time that they return.
 	reactions []func() time.Time
 	wake      time.Time
@@ -57,12 +59,17 @@ type history struct {
 
 func play(kind string, seed uint64, log io.Writer) outcome {
 	h := &history{
-		Cluster: sim.New(sim.Options{Nodes: 4, BehaviorOf: behaviorOf}),
-		outcome: outcome{Kind: kind, Seed: seed, Measures: map[string]int{}},
-		chance:  rand.New(rand.NewPCG(seed, 0)),
-		log:     log,
-		image:   "v1",
+		outcome:  outcome{Kind: kind, Seed: seed, Measures: map[string]int{}},
+		chance:   rand.New(rand.NewPCG(seed, 0)),
+		log:      log,
+		image:    "v1",
+		stopTime: 5 * second,
 	}
+	h.Cluster = sim.New(sim.Options{Nodes: 4, BehaviorOf: func(pod *corev1.Pod, container corev1.Container) components.Behavior {
+		b := behaviorOf(pod, container)
+		b.Stop = h.stopTime
+		return b
+	}})
 	h.OnWrite(h.observe)
 	kinds[kind](h)
 	h.countDowntime()
@@ -125,6 +132,15 @@ func (h *history) draw(events []event) event {
 		all = append(all, slices.Repeat([]event{e}, e.weight)...)
 	}
 	return pick(h, all...)
+}
+
+// inQuickSuccession returns the event in which one edit follows another within seconds.
+func (h *history) inQuickSuccession(name string, weight int, first, next event) event {
+	return event{name, weight, func() string {
+		details, gap := first.happen(), pick(h, second, 5*second, 15*second)
+		h.pass(gap)
+		return fmt.Sprintf(":%s, %s later%s", details, gap, next.happen())
+	}}
 }
 
 // step lets an event happen, and then some time pass.
@@ -191,6 +207,9 @@ func (h *history) observe(w sim.Write) {
 	if w.Before == nil {
 		h.pods++
 		h.Measures[created]++
+		if h.image == "v1" && imageOf(w.After.(*corev1.Pod)) != "v1" {
+			h.Measures[withdrawn]++
+		}
 	} else if w.After == nil {
 		h.pods--
 	}
