@@ -15,11 +15,12 @@ func (w *fleetWorld) checkPlan(chosen []*machine) {
 	budget := max(1, w.MaxUnavailable.IntValue())
 	down := w.count(w.countsAsDown)
 	unfinished := w.count(func(m *machine) bool { return m.isReplaced && w.countsAsDown(m) })
-	lost := w.count(w.countsAsLost)
+	newlyLost := 0
 	for _, m := range chosen {
 		if isViable(m.cached) && !w.countsAsLost(m) {
-			lost++
-			w.require("SteerBadRelease", lost <= budget)
+			newlyLost++
+			lost := w.count(func(other *machine) bool { return w.countsAsLost(other) && !hasReturnedTo(m.cached.Release, other) })
+			w.require("SteerBadRelease", lost+newlyLost <= budget)
 		}
 		unfinished++
 		if w.works(m) {
@@ -91,6 +92,12 @@ func (w *fleetWorld) countsAsDown(m *machine) bool {
 // earlier release has left a node without a pod, which is a known problem.
 func (w *fleetWorld) countsAsLost(m *machine) bool {
 	return m.isLost && w.countsAsDown(m) && (m.isReplaced || m.hasPod())
+}
+
+// hasReturnedTo reports whether an earlier rollback has given a node the release of an old pod. The
+// pod there is no failed attempt: it fails as the other old pods do.
+func hasReturnedTo(old steertest.Release, m *machine) bool {
+	return !m.isReplaced && m.cached.Release == old
 }
 
 func (w *fleetWorld) toleratesAll() bool { return len(w.DaemonSet.Spec.Template.Spec.Tolerations) > 0 }

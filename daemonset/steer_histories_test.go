@@ -136,3 +136,22 @@ func playFleet(_ *testing.T, seed uint64, steer steerFunc) plannertest.Violation
 	w.require("SteerConverges", w.runUntil(time.Hour, func() bool { return len(w.plan.Actions) == 0 }))
 	return w.broken
 }
+
+// In this history, a rollback gives one node the revision that all other nodes still have. None of
+// these pods is ready, and the next release begins with another node, which is drained.
+func TestSteerAfterARollbackToFailingPods(t *testing.T) {
+	w := newFleetWorld(3, steertest.HookHangs, nil, minReady(30))
+	w.release(firstRelease)
+	w.runFor(30 * time.Second)
+	w.release(steertest.HookHangs)
+	w.runFor(time.Minute)
+	w.machines[2].OutOfService = true
+	w.release(steertest.MissingVolume)
+	w.runFor(time.Hour)
+	if err := w.broken.Err(); err != nil {
+		t.Error(err)
+	}
+	if stopped := w.count(func(m *machine) bool { return !m.pod.Runs }); stopped != 1 {
+		t.Errorf("%d nodes have no running pod, want 1", stopped)
+	}
+}
