@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
 
@@ -51,6 +52,33 @@ func playQuota(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *simulation
 	s.rest()
 	s.checkAtRest()
 	s.checkFinalSizes()
+	return s.simulation
+}
+
+// playLostImage scales a canary up that has worked, but whose image can no longer be pulled.
+func playLostImage(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *simulation {
+	s := drawEditHistory(t, chance, bug, true)
+	s.image("v3", 0)
+	s.rest()
+	s.log = append(s.log, "the image v3 is gone")
+	s.SetImage("v3", components.Behavior{Missing: true})
+	s.drawLags()
+	s.scale(*s.web().Spec.Replicas+pick[int32](chance, 1, 4, 9), 0)
+	s.rest()
+	s.checkAtRest()
+	return s.simulation
+}
+
+// playRollback scales a Deployment up while it returns from a canary to a healthy stable revision.
+func playRollback(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *simulation {
+	s := drawEditHistory(t, chance, bug, true)
+	s.image("v3", pick(chance, 15*time.Second, 5*minute))
+	s.drawLags()
+	s.image("v1", pick[time.Duration](chance, 3, 5, 15, 30)*time.Second)
+	clear(s.created)
+	s.scale(*s.web().Spec.Replicas+pick[int32](chance, 1, 4, 16), 0)
+	s.rest()
+	s.demand("Rollback", s.created["v1"] == total(s.created), "the new pods are %s", tell(s.created))
 	return s.simulation
 }
 
@@ -165,6 +193,42 @@ func playRefusedScaleUp(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *s
 	control, s := play(0), play(pick(chance, 1, 1, 2, 5))
 	s.demand("RefusedScaleUp", len(s.readyPods("")) >= len(control.readyPods("")),
 		"the pods are %s, and without the refusal %s", s.pods(), control.pods())
+	return s.simulation
+}
+
+// playScaleDownAndUp plays the same history twice. In one of them, the pods of the scale-down are
+// still there when the scale-up comes.
+func playScaleDownAndUp(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *simulation {
+	seed, terminateSlowly := chance.Uint64(), pick(chance, true, false)
+	before, low, high := pick[int32](chance, 8, 20), pick[int32](chance, 2, 4), pick[int32](chance, 8, 14, 20)
+	play := func(gap time.Duration) *editHistory {
+		s := drawEditHistory(t, newChance(seed), bug, false)
+		s.SetImage("v3", components.Behavior{Ready: 10 * time.Second, Stop: 25 * time.Second})
+		s.policy("{}", 0)
+		s.image("v3", 0)
+		s.scale(before, 20*minute)
+		if terminateSlowly {
+			s.policy("podReplacementPolicy: TerminationComplete", 0)
+		}
+		s.image("bad3", 3*minute)
+		if !terminateSlowly {
+			s.log = append(s.log, "the next deletions of pods are refused")
+			s.Fail(sim.Fault{Host: "replicaset", Verb: "delete", Answer: apiserver.OverQuota})
+		}
+		s.scale(low, 15*time.Second)
+		if gap > 0 {
+			s.ClearFaults()
+			s.Advance(gap)
+		}
+		s.scale(high, 5*time.Second)
+		s.ClearFaults()
+		s.rest()
+		return s
+	}
+	control, s := play(20*minute), play(0)
+	_, minAvailable, _ := s.bounds()
+	s.demand("ScaleDownAndUp", len(s.readyPods("")) >= min(minAvailable, len(control.readyPods(""))),
+		"the pods are %s, and with a later scale-up %s", s.pods(), control.pods())
 	return s.simulation
 }
 

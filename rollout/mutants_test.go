@@ -1,6 +1,7 @@
 package rollout_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -148,3 +149,10 @@ func skipsRefusedScaling(
 		}
 	})(healthy, d, observed)
 }
+
+// recordsEachScaling notes the current replicas in each ReplicaSet that it updates.
+var recordsEachScaling = plannertest.Spoil(func(d plan.Object, _ workloads.Observed, r *workloads.Result) {
+	for _, update := range plannertest.All[plan.Update](r) {
+		update.After.GetAnnotations()[prefix+"desired-replicas"] = fmt.Sprint(*d.(*appsv1.Deployment).Spec.Replicas)
+	}
+})
