@@ -1,6 +1,7 @@
 package pods
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -74,10 +75,12 @@ func TestDownSince(t *testing.T) {
 	for name, tt := range map[string]struct {
 		message string
 		last    corev1.ContainerState
+		age     time.Duration // 0 means a day
 		want    time.Duration // with 8 restarts
 	}{
 		"a long loop":                  {message: "back-off 5m0s restarting", last: longer, want: 15 * time.Minute},
-		"a kubelet with a lower limit": {message: "back-off 1m0s restarting", last: short, want: 3 * time.Minute},
+		"a limit, and a young pod":     {message: "back-off 1m0s restarting", last: short, age: 9 * time.Minute, want: 3 * time.Minute},
+		"a limit, and old restarts":    {message: "back-off 1m0s restarting", last: short, age: time.Hour},
 		"old restarts":                 {message: "back-off 10s restarting", last: short},
 		"a back-off that began at 1s":  {message: "back-off 32s restarting", last: short},
 		"the last growing back-off":    {message: "back-off 2m40s restarting", last: short},
@@ -88,8 +91,35 @@ func TestDownSince(t *testing.T) {
 	} {
 		status := corev1.ContainerStatus{Name: "main", RestartCount: 8, LastTerminationState: tt.last}
 		status.State.Waiting = &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff", Message: tt.message}
-		if got := noon.Sub(DownSince(podWith(status))); got != tt.want {
+		pod := podWith(status)
+		pod.CreationTimestamp.Time = noon.Add(-cmp.Or(tt.age, 24*time.Hour))
+		if got := noon.Sub(DownSince(pod)); got != tt.want {
 			t.Errorf("%s: down for %v, want %v", name, got, tt.want)
+		}
+	}
+}
+
+// The node was lost an hour ago, and has booted at noon. Its runtime has removed all containers.
+func TestTheTimeBeforeARebootIsNoDowntime(t *testing.T) {
+	lost := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "ContainerStatusUnknown"}}
+	creating := waitingFor("ContainerCreating", "")
+	for name, tt := range map[string]struct {
+		state, last corev1.ContainerState
+		sandbox     corev1.ConditionStatus // empty if the kubelet does not report it
+	}{
+		"before the start":           {state: creating, last: lost, sandbox: "False"},
+		"after the start":            {state: runningState, last: lost},
+		"lastState is dropped":       {state: runningState, sandbox: "True"},
+		"lastState has an old crash": {state: runningState, last: endedAfter(time.Hour, 1, "Error"), sandbox: "True"},
+	} {
+		pod := podWith(corev1.ContainerStatus{Name: "main", RestartCount: 1, State: tt.state, LastTerminationState: tt.last})
+		pod.Status.Conditions[0].LastTransitionTime.Time = noon.Add(-time.Hour)
+		if tt.sandbox != "" {
+			pod.Status.Conditions = append(pod.Status.Conditions,
+				corev1.PodCondition{Type: corev1.PodReadyToStartContainers, Status: tt.sandbox, LastTransitionTime: noon})
+		}
+		if got := DownSince(pod); !got.Equal(noon.Time) {
+			t.Errorf("%s: down since %v, want %v", name, got, noon)
 		}
 	}
 }
@@ -134,6 +164,7 @@ func TestOnlyAReportedFailureCounts(t *testing.T) {
 		"no image after an init container": {statuses{first("restore", completed), first("main", noImage)}, "is stuck"},
 		"only a native sidecar runs":       {statuses{first("proxy", runningState), first("main", noImage)}, "is stuck"},
 		"the longest back-off":             {statuses{after(crash, "main", longestBackOff)}, "is stuck"},
+		"a limited back-off":               {statuses{after(crash, "main", waitingFor("CrashLoopBackOff", "back-off 30s"))}, "is stuck"},
 		"a short back-off":                 {statuses{after(crash, "main", shortBackOff)}, "fails"},
 		"a second crash":                   {statuses{after(crash, "main", crash)}, "fails"},
 		"a command that does not exist":    {statuses{after(crash, "main", waitingFor("RunContainerError", ""))}, "fails"},
@@ -152,6 +183,18 @@ func TestOnlyAReportedFailureCounts(t *testing.T) {
 	} {
 		if got := reported(podWith(tt.statuses...)); got != tt.want {
 			t.Errorf("%s: got %q, want %q", name, got, tt.want)
+		}
+	}
+}
+
+func TestACrashBeforeARebootIsNoFailure(t *testing.T) {
+	crash := endedAfter(time.Second, 1, "")
+	for sandboxAge, want := range map[time.Duration]string{time.Hour: "fails", -time.Minute: ""} {
+		pod := podWith(corev1.ContainerStatus{Name: "main", RestartCount: 2, State: crash, LastTerminationState: crash})
+		changed := metav1.NewTime(noon.Add(-sandboxAge))
+		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReadyToStartContainers, Status: "True", LastTransitionTime: changed}}
+		if got := reported(pod); got != want {
+			t.Errorf("in a sandbox of %v: got %q, want %q", changed, got, want)
 		}
 	}
 }
