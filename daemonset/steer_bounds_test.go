@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 // checkPlan has the conditions of the guarantees about one plan, which deletes the chosen pods.
@@ -31,6 +32,10 @@ func (w *fleetWorld) checkPlan(chosen []*machine) {
 		w.require("SteerHolds", m.Hold == "" && w.Pause == "")
 		w.require("SteerComesBack", w.acceptsPod(m))
 		w.require("SteerOnlyOutdated", w.isOutdated(m))
+	}
+	mayBeUnfinished := w.count(func(m *machine) bool { return !w.works(m) && !w.isOutdated(m) })
+	if w.Pause == "" && mayBeUnfinished == 0 && w.count(w.needsRepair) > 0 {
+		w.require("SteerRepair", len(chosen) > 0 || w.waitsFor(plan.WaitController, plan.WaitPodHeld))
 	}
 	if len(w.plan.Actions) == 0 {
 		w.require("SteerConverges", w.count(w.isOutdated) == 0 && w.count(w.lacksReadyPod) == 0)
@@ -100,6 +105,19 @@ func hasReturnedTo(old steertest.Release, m *machine) bool {
 	return !m.isReplaced && m.cached.Release == old
 }
 
+// needsRepair reports whether a ready node has an old pod that has long been unable to start.
+func (w *fleetWorld) needsRepair(m *machine) bool {
+	isUsable := m.readiness() == corev1.ConditionTrue && w.acceptsPod(m) && m.Hold == "" && w.countsAsDown(m)
+	if !isUsable || !w.isOutdated(m) || m.cached.DownFor(w.Now) < 15*time.Minute {
+		return false
+	}
+	waiting := m.cached.Status.ContainerStatuses[0].State.Waiting
+	if waiting == nil || !m.cached.Release.NeverWorks() {
+		return false
+	}
+	return waiting.Reason == "ImagePullBackOff" || waiting.Reason == "CrashLoopBackOff" && m.cached.HasLongestBackOff
+}
+
 func (w *fleetWorld) toleratesAll() bool { return len(w.DaemonSet.Spec.Template.Spec.Tolerations) > 0 }
 
 func (w *fleetWorld) acceptsPod(m *machine) bool {
@@ -115,7 +133,7 @@ func isBroken(p steertest.State, now time.Time) bool {
 	if !p.HasRun && p.Release != steertest.MissingCommand {
 		return p.Status.ContainerStatuses[0].State.Waiting.Reason != "ContainerCreating"
 	}
-	return !p.Release.KeepsRunning() && (p.HasLongestBackOff || now.Sub(p.WorkedUntil) >= 10*time.Minute)
+	return !p.Release.KeepsRunning() && (p.HasLongestBackOff || p.DownFor(now) >= 10*time.Minute)
 }
 
 // isViable reports whether a pod runs or will run again, so that its deletion loses something. A pod

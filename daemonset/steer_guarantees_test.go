@@ -71,6 +71,11 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 //
 // Definition: A node that does not count as down has no unfinished replacement.
 //
+// Definition: A crash from before a reboot of the node is no reported failure.
+//
+// Test limit: No real kubelet of the tests has CRI-O or a limited back-off. The model has these
+// statuses from the source of the kubelet.
+//
 // Assumption: The status of a pod is current. After a back-off, the kubelet still reports the
 // failure during the postStart hook of the next run, and so does the last status from an
 // unreachable node.
@@ -105,6 +110,22 @@ func TestGuaranteeSteerBadRelease(t *testing.T) {
 		Bug: seeingContainers(func(c *corev1.ContainerStatus) {
 			if c.State.Waiting != nil && c.State.Waiting.Reason == "ContainerCreating" {
 				c.State.Waiting.Reason = "ImagePullBackOff"
+			}
+		}),
+		In: fleetStates,
+	})
+}
+
+// While no replacement is unfinished, an old pod whose failure the kubelet has reported for
+// brokenAfter does not wait for the failed attempt of an earlier template, even on a dead node.
+//
+// Definition: A pause and a hold come first, and the pod has to be able to come back.
+func TestGuaranteeSteerRepair(t *testing.T) {
+	steering.Check(t, "SteerRepair", steerMutant{
+		Name: "takes a pod without an image for one that is starting",
+		Bug: seeingContainers(func(c *corev1.ContainerStatus) {
+			if c.State.Waiting != nil {
+				c.State.Waiting.Reason = "ContainerCreating"
 			}
 		}),
 		In: fleetStates,

@@ -34,6 +34,7 @@ var podStates = []podState{
 	{name: "an old pod in a crash loop", release: steertest.Crashes, age: 2 * time.Hour},
 	{name: "an old pod that is not ready", release: steertest.NeverReady, age: 2 * time.Hour},
 	{name: "an old pod that never ran", release: steertest.CannotStart, age: 2 * time.Hour},
+	{name: "the pod of an earlier attempt", release: steertest.MissingVolume, age: 100 * time.Minute},
 	{name: "an old pod in its hook", release: steertest.HookHangs, age: 2 * time.Hour},
 	{name: "an old pod after a long power cut", release: firstRelease, age: 2 * time.Hour, outage: 20 * time.Minute},
 }

@@ -33,6 +33,7 @@ type fleetWorld struct {
 	machines        []*machine
 	wanted          steertest.Release
 	serial          int
+	kubelet         steertest.Kubelet
 	needsPod        bool // a node is not ready without a pod, as with a network plugin
 
 	steer      steerFunc
@@ -177,7 +178,7 @@ func (w *fleetWorld) sync(m *machine) time.Time {
 	if m.pod == nil {
 		return time.Time{}
 	}
-	m.pod.Node = m.nodeState()
+	m.pod.Node, m.pod.Kubelet = m.nodeState(), w.kubelet
 	next := m.pod.Sync(w.Now)
 	if m.pod.Pod == nil {
 		if m.pod = nil; w.needsPod {

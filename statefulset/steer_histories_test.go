@@ -29,9 +29,10 @@ type history struct {
 	now   time.Time
 	plan  decision
 
-	random *rand.Rand
-	log    []string
-	found  plannertest.Violations
+	kubelet steertest.Kubelet
+	random  *rand.Rand
+	log     []string
+	found   plannertest.Violations
 }
 
 type livePod struct {
@@ -54,6 +55,14 @@ var steeringFaults = []steeringFault{
 		for range 3 {
 			w.change(i, steertest.Crash)
 			w.runFor(12 * time.Second)
+		}
+	}},
+	{"all pods crash for two minutes, beginning with", func(w *history, i int) {
+		for range 24 {
+			for n := range w.live {
+				w.change((i+n)%len(w.live), steertest.Crash)
+			}
+			w.runFor(5 * time.Second)
 		}
 	}},
 	{"is sealed:", func(w *history, i int) { w.live[i].fault = isSealed }},
@@ -102,7 +111,7 @@ func playSteering(_ *testing.T, seed uint64, bug steerBug) plannertest.Violation
 	}
 	const enough = 3 * time.Hour // each of six pods may wait for BrokenAfter twice
 	asks := w.runUntil(enough, func() bool { return w.state.outdated() == 0 || w.plan.asksFor != 0 })
-	w.require("SteerStallAsks", asks, "the update has stalled, and nobody is asked")
+	w.require("SteerStallAsks", asks || w.hasNoDeadline(), "the update has stalled, and nobody is asked")
 	w.collectProblems()
 
 	fix := oneOf(w.random, oldTemplate, fixedTemplate)
@@ -120,6 +129,12 @@ func playSteering(_ *testing.T, seed uint64, bug steerBug) plannertest.Violation
 	w.require("SteerConverges", w.runUntil(enough, func() bool { return w.plan.isDone }), "a good template is not rolled out")
 	w.collectProblems()
 	return w.found
+}
+
+// hasNoDeadline reports the known problem of SteerStallAsks. With a limited back-off, crashing pods
+// keep failing and recovering, and no object says since when a pod has needed a restart.
+func (w *history) hasNoDeadline() bool {
+	return w.kubelet.MaxBackOff > 0 && w.state.where(func(_ int, pod modelPod) bool { return pod.restart }) != 0
 }
 
 // helpWithQuorum does what the known problem of SteerConverges asks of a person: if a new pod has
@@ -152,7 +167,8 @@ func newHistory(seed uint64, bug steerBug) *history {
 	}
 	scope.to = scope.from
 	scope.needsQuorum = !scope.ordered && oneOf(random, false, true)
-	w := &history{model: newModel(scope, bug), now: now, random: random}
+	w := &history{model: newModel(scope, bug), now: now, kubelet: oneOf(random, steertest.Kubelets...), random: random}
+	w.note("the kubelets are %+v", w.kubelet)
 	w.found = plannertest.Violations{}
 	w.state.sets = w.start.sets
 	w.runFor(24 * time.Hour)
@@ -185,6 +201,9 @@ func (w *history) release(template int8, first int) {
 		z := (first + n) % w.zones
 		w.note("zone %c gets template %d (%s)", 'a'+z, template, releases[template])
 		w.state.sets[z].template = template
+		if w.kubelet.MaxBackOff > 0 { // all other stalls have to show without the deadline
+			w.managedFields = []metav1.ManagedFieldsEntry{{Time: &metav1.Time{Time: w.now}}}
+		}
 		w.runFor(w.anyDuration())
 	}
 }
@@ -318,6 +337,7 @@ func (w *history) create(i int, template int8) {
 	pod := steeredPod(w.buildSet(w.state, i/slots), i%slots, 'o')
 	pod.UID, pod.CreationTimestamp = types.UID(fmt.Sprint(i, "-", len(w.log))), metav1.NewTime(w.now)
 	w.live[i] = livePod{Pod: steertest.NewPod(pod, releases[template]), workedUntil: w.now}
+	w.live[i].Kubelet = w.kubelet
 	w.state.pods[i] = modelPod{template: template}
 }
 
@@ -343,14 +363,15 @@ func (w *history) syncPod(i int) time.Time {
 			truth.born++
 		}
 	}
-	truth.isBroken = w.now.Sub(pod.workedUntil) >= 10*time.Minute || pod.HasLongestBackOff
+	truth.isBroken = min(w.now.Sub(pod.workedUntil), w.now.Sub(pod.BootedAt)) >= 10*time.Minute || pod.HasLongestBackOff
 	truth.hasRunLong = !pod.RunsSince.IsZero() && w.now.Sub(pod.RunsSince) >= 10*time.Minute
 	main := pod.Status.ContainerStatuses[0]
 	truth.isUnreported = main.State.Waiting != nil && main.State.Waiting.Reason == "ContainerCreating"
 	showsLongRun := main.State.Running != nil && w.now.Sub(main.State.Running.StartedAt.Time) >= 10*time.Minute
-	truth.seemsSteady = pod.Node != steertest.NodeIsUp && showsLongRun && !pod.HasCrashed && !main.Ready
+	truth.seemsSteady = pod.Node != steertest.NodeIsUp && showsLongRun && pod.SteadyAt.IsZero() && !main.Ready
 	isBackingOff := main.State.Waiting != nil && main.State.Waiting.Reason == "CrashLoopBackOff"
-	truth.hidesCrashLoop = !isBackingOff || !showsCrash(main) || len(pod.Spec.Containers) > 1
+	truth.hidesCrashLoop = !isBackingOff || !showsCrash(main) || len(pod.Spec.Containers) > 1 ||
+		!main.LastTerminationState.Terminated.FinishedAt.After(pod.BootedAt)
 	truth.cannotRecover = pod.LacksConfig || pod.FailsProbe || truth.template > fixedTemplate
 	return plan.Earliest(next, pod.nodeReturnsAt)
 }

@@ -278,9 +278,10 @@ type model struct {
 	zones int
 	start objects
 
-	steer       func(statefulset.Application) (plan.Result, error)
-	trustsCache bool   // a bug: the operator does not read again
-	annotation  string // says which zones belong together
+	steer         func(statefulset.Application) (plan.Result, error)
+	trustsCache   bool                        // a bug: the operator does not read again
+	annotation    string                      // says which zones belong together
+	managedFields []metav1.ManagedFieldsEntry // of the StatefulSets, only in a history
 
 	decisions map[objects]decision
 	reactions map[objects]reaction
@@ -334,7 +335,7 @@ func bitOf(name string) podSet {
 func (m *model) buildSet(o objects, z int) *appsv1.StatefulSet {
 	set := o.sets[z]
 	sts := steeredSet(string(rune('a'+z)), int(set.replicas), start(firstOrdinal))
-	sts.Spec.Template = modelTemplate(set.template)
+	sts.Spec.Template, sts.ManagedFields = modelTemplate(set.template), m.managedFields
 	if !m.ordered {
 		parallel(sts)
 	}

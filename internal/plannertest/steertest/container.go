@@ -1,6 +1,7 @@
 package steertest
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -33,6 +34,7 @@ type container struct {
 
 	// What the kubelet knows.
 	status       corev1.ContainerStatus // without ready and started
+	firstReason  string                 // why it waits before it is created
 	probedAt     time.Time              // when its probes first pass
 	backOff      time.Duration          // before the latest restart
 	failures     int                    // in a row
@@ -42,7 +44,7 @@ type container struct {
 }
 
 func newContainer(pod *Pod, spec corev1.Container, reason string) *container {
-	c := &container{pod: pod, image: Release(spec.Image), behavior: behaviors[Release(spec.Image)]}
+	c := &container{pod: pod, image: Release(spec.Image), behavior: behaviors[Release(spec.Image)], firstReason: reason}
 	c.status = corev1.ContainerStatus{Name: spec.Name, Image: spec.Image}
 	c.wait(reason, "")
 	return c
@@ -86,6 +88,9 @@ func (c *container) terminate(code int32, reason string, started time.Time) {
 // create is each attempt of the kubelet to start the container.
 func (c *container) create() {
 	c.isBackingOff = false
+	if c.pod.sandboxAt.IsZero() && c.image != MissingVolume {
+		c.pod.sandboxAt = c.pod.now
+	}
 	switch {
 	case c.image == MissingVolume:
 		// Only an event tells this pod from one in its hook.
@@ -109,12 +114,12 @@ func (c *container) failToPull() {
 	})
 }
 
-// failToConfigure waits for a ConfigMap. If the container has run before, the kubelet names a
-// back-off in between, although nothing has crashed.
+// failToConfigure waits for a ConfigMap. If the runtime has an earlier run of the container, the
+// kubelet names a back-off in between, although nothing has crashed.
 func (c *container) failToConfigure() {
 	c.wait("CreateContainerConfigError", `configmap "settings" not found`)
 	c.awaitsConfig = c.image != MissingConfig
-	if c.status.LastTerminationState.Terminated != nil && c.backOff == 0 {
+	if c.status.LastTerminationState.Terminated != nil && c.backOff == 0 && !c.pod.LosesContainers {
 		c.backOff = firstBackOff
 		c.after(4*time.Second, func() { c.nameBackOff(30 * time.Second) })
 	}
@@ -187,7 +192,7 @@ func (c *container) exit(code int32) {
 	if run > backOffReset {
 		c.lastCrash, c.steadyAt, c.failures = 0, time.Time{}, 0
 	}
-	if c.image == FailsLiveness && backOffAfter(c.failures+1) < run {
+	if c.image == FailsLiveness && c.crashBackOffAfter(c.failures+1) < run {
 		c.failures++
 		c.create() // the kubelet has killed it, and so reports no gap
 		return
@@ -203,11 +208,16 @@ func backOffAfter(failures int) time.Duration {
 	return min(firstBackOff<<min(failures-2, 5), longestBackOff)
 }
 
+// crashBackOffAfter applies the limit of the kubelet, which is not for the pulls of images.
+func (c *container) crashBackOffAfter(failures int) time.Duration {
+	return min(backOffAfter(failures), cmp.Or(c.pod.MaxBackOff, longestBackOff))
+}
+
 // restartLater waits for the back-off. The kubelet names it only when it next looks at the pod,
 // which is after SyncPeriod, or just before the restart.
 func (c *container) restartLater() {
 	c.failures++
-	c.backOff, c.isBackingOff = backOffAfter(c.failures), true
+	c.backOff, c.isBackingOff = c.crashBackOffAfter(c.failures), true
 	if c.backOff < firstBackOff {
 		c.after(c.backOff, c.create)
 		return
@@ -254,11 +264,25 @@ func (c *container) losePower() {
 }
 
 func (c *container) boot() {
-	if c.status.State.Running != nil {
+	if c.pod.LosesContainers {
+		c.vanish()
+	} else if c.status.State.Running != nil {
 		c.endRun(255, "Unknown")
 		c.lastCrash, c.steadyAt = 0, time.Time{} // the status no longer shows the crash before
 	}
 	c.failures, c.backOff, c.isBackingOff = 0, 0, false
+}
+
+// vanish reports a container that the runtime no longer knows. A lost run has no times, and is not
+// reported at all if lastState has an earlier run.
+func (c *container) vanish() {
+	if c.status.State.Terminated != nil {
+		return
+	}
+	if last := &c.status.LastTerminationState; c.status.State.Running != nil && last.Terminated == nil {
+		last.Terminated = &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "ContainerStatusUnknown"}
+	}
+	c.wait(c.firstReason, "")
 }
 
 // forget drops what the kubelet keeps in its memory.

@@ -1,6 +1,7 @@
 package steertest
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"time"
@@ -25,14 +26,35 @@ type State struct {
 	SteadyAt time.Time
 	// WorkedUntil is when the pod was last ready and steady, or else when it was created.
 	WorkedUntil time.Time
+	// BootedAt is the last reboot after which the kubelet has reported the pod, or zero.
+	BootedAt time.Time
 	// HasCrashed is true if the kubelet counts a failure of the main container toward its back-off.
 	HasCrashed bool
-	// HasLongestBackOff is true if a container has crashed so often that its back-off no longer grows.
+	// HasLongestBackOff is true if a container has crashed so often that its back-off is five minutes.
 	HasLongestBackOff bool
 }
 
 // IsReady reports whether the status says that the pod is ready.
 func (s State) IsReady() bool { return !s.ReadySince.IsZero() }
+
+// DownFor returns how long the pod has had the chance to work, and has not.
+func (s State) DownFor(now time.Time) time.Duration {
+	return min(now.Sub(s.WorkedUntil), now.Sub(s.BootedAt))
+}
+
+// Kubelet says how a node differs from those of the recordings. These statuses are written from the
+// source of the kubelet.
+type Kubelet struct {
+	// LosesContainers is a runtime that removes all containers at boot, as CRI-O does.
+	LosesContainers bool
+	// MaxBackOff is crashLoopBackOff.maxContainerRestartPeriod. 0 means five minutes.
+	MaxBackOff time.Duration
+}
+
+// Kubelets lists the kubelets from which a history draws.
+var Kubelets = []Kubelet{
+	{}, {}, {LosesContainers: true}, {MaxBackOff: 30 * time.Second}, {LosesContainers: true, MaxBackOff: time.Minute},
+}
 
 // NodeState says whether the kubelet of a pod runs, and reaches the API server.
 type NodeState int
@@ -46,6 +68,7 @@ const (
 // Pod is a pod with its kubelet.
 type Pod struct {
 	State
+	Kubelet
 
 	// These faults take effect in the next [Pod.Sync].
 	FailsProbe  bool // for example because the pod lacks a quorum
@@ -58,6 +81,8 @@ type Pod struct {
 	now        time.Time
 	init       *container // may be nil
 	containers []*container
+	bootedAt   time.Time
+	sandboxAt  time.Time // zero without a sandbox
 	node       NodeState // as of the last Sync
 	lostAt     time.Time // of the node
 	removesAt  time.Time // when the kubelet removes the terminating pod
@@ -158,6 +183,7 @@ func (p *Pod) applyFaults() {
 		for _, c := range p.all() {
 			c.boot()
 		}
+		p.bootedAt, p.sandboxAt = p.now, time.Time{}
 		p.startAfter(bootTime)
 	}
 	p.node = p.Node
@@ -223,7 +249,12 @@ func (p *Pod) report() {
 		reported := c.report()
 		status.ContainerStatuses, isReady = append(status.ContainerStatuses, reported), isReady && reported.Ready
 	}
-	status.Conditions = []corev1.PodCondition{p.condition(corev1.PodReady, isReady), p.condition(corev1.ContainersReady, isReady)}
+	status.Conditions = []corev1.PodCondition{
+		p.condition(corev1.PodReady, isReady),
+		p.condition(corev1.ContainersReady, isReady),
+		p.sandboxCondition(),
+	}
+	p.BootedAt = p.bootedAt
 	if !reflect.DeepEqual(&status, &p.Status) {
 		p.write(status)
 	}
@@ -253,6 +284,15 @@ func (p *Pod) condition(kind corev1.PodConditionType, isTrue bool) corev1.PodCon
 	return condition
 }
 
+// sandboxCondition has the time of the kubelet, even if the API server learns of it much later.
+func (p *Pod) sandboxCondition() corev1.PodCondition {
+	status, since := corev1.ConditionTrue, p.sandboxAt
+	if since.IsZero() {
+		status, since = corev1.ConditionFalse, cmp.Or(p.bootedAt, p.CreationTimestamp.Time)
+	}
+	return corev1.PodCondition{Type: corev1.PodReadyToStartContainers, Status: status, LastTransitionTime: metav1.NewTime(since)}
+}
+
 func (p *Pod) phase() corev1.PodPhase {
 	isNew := func(c *container) bool {
 		return c.status.State.Waiting != nil && c.status.LastTerminationState.Terminated == nil
@@ -270,10 +310,10 @@ func (p *Pod) phase() corev1.PodPhase {
 // AddRestarts gives the main container restarts that happened long ago.
 func (p *Pod) AddRestarts(count int32) { p.containers[0].status.RestartCount += count }
 
-// Crash lets the main container crash, if it runs.
+// Crash lets the main container crash, if it has been running.
 func Crash(p *Pod, now time.Time) {
 	p.Sync(now)
-	if main := p.containers[0]; !main.runsSince.IsZero() && p.DeletionTimestamp == nil {
+	if main := p.containers[0]; !main.runsSince.IsZero() && main.runsSince.Before(now) && p.DeletionTimestamp == nil {
 		main.exit(1)
 	}
 	p.Sync(now)
