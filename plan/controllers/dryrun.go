@@ -12,8 +12,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/queueing"
 )
 
-// patience is how long the running controllers may take to do what a dry run plans.
-const patience = 10 * time.Second
+// differenceAfter is how long the running controllers may take to do what a dry run plans.
+const differenceAfter = 10 * time.Second
 
 // compare makes a plan, logs it and carries nothing out. Other controllers run the cluster. They
 // differ from the planner if they do not do an action that stays in its plans.
@@ -38,7 +38,7 @@ func (r *reconciler) compare(ctx context.Context, state *state, obj plan.Object)
 		switch {
 		case !isKnown:
 			log.FromContext(ctx).Info("would " + line)
-			reportAt = now.Add(patience)
+			reportAt = now.Add(differenceAfter)
 		case !reportAt.IsZero() && !now.Before(reportAt):
 			log.FromContext(ctx).Info("DIFFERENCE: the running controllers did not " + line)
 			reportAt = time.Time{}

@@ -71,8 +71,8 @@ func (r *reconciler) suspect(c *cache, obj plan.Object) {
 	r.suspects.add(controller, suspect{c, obj})
 }
 
-// errUnsure says that a check has no answer yet, and has to be repeated soon.
-var errUnsure = errors.New("not known yet")
+// errCacheBehind says that a check has to be repeated when the cache has caught up.
+var errCacheBehind = errors.New("the cache is behind the API server")
 
 // checkSuspects returns an error while the cache hides a child of an object.
 func (r *reconciler) checkSuspects(ctx context.Context, obj plan.Object) error {
@@ -122,7 +122,7 @@ func (s suspect) check(ctx context.Context, reader client.Reader, workload plan.
 	case cached != nil && looksAlike(workload, cached, live):
 		return nil
 	case cached == nil || cached.GetResourceVersion() != live.GetResourceVersion():
-		return errUnsure
+		return errCacheBehind
 	}
 	return fmt.Errorf("the cache shows %s %s without fields that the planner needs: "+
 		"let the transform in the cache options of the manager keep its metadata and its spec",

@@ -26,16 +26,16 @@ func (r *round) keepRunningJobs(ctx context.Context, result workloads.Result) wo
 		if !isCronJob || !hasStatus || !r.mayHold() || !slices.ContainsFunc(result.Actions, replaces) {
 			continue
 		}
-		if doubt := r.tryNextJob(ctx, cronJob); doubt != nil {
+		if err := r.dryRunNextJob(ctx, cronJob); err != nil {
 			result.Actions = slices.DeleteFunc(result.Actions, replaces)
-			result.Wake = plan.Earliest(result.Wake, time.Now().Add(retryTrial))
-			result.Events = append(result.Events, plan.Warning(ReasonUpdateHeld, "%s. The running Job stays", doubt))
+			result.Wake = plan.Earliest(result.Wake, time.Now().Add(retryInterval))
+			result.Events = append(result.Events, plan.Warning(ReasonUpdateHeld, "%s. The running Job stays", err))
 		}
 	}
 	return result
 }
 
-func (r *round) tryNextJob(ctx context.Context, cronJob *batchv1.CronJob) error {
+func (r *round) dryRunNextJob(ctx context.Context, cronJob *batchv1.CronJob) error {
 	idle := cronJob.DeepCopy()
 	idle.Status.Active = nil
 	jobs := firstChildren[*batchv1.Job]("CronJob", idle)

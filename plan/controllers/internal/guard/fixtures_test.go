@@ -136,9 +136,9 @@ func (c *cluster) plan(stored plan.Object, observed workloads.Observed) (workloa
 			all := slices.Clone(c.host.Store.List(kind, ""))
 			return slices.DeleteFunc(all, func(obj plan.Object) bool { return !metav1.IsControlledBy(obj, stored) })
 		},
-		Namesakes: func(string) []plan.Object { return nil },
+		NamedAfterWorkload: func(string) []plan.Object { return nil },
 	})
-	if errors.Is(err, guard.ErrUnsure) {
+	if errors.Is(err, guard.ErrNewTemplate) {
 		return workloads.Result{Memory: observed.Memory}, nil
 	}
 	for _, action := range result.Actions {

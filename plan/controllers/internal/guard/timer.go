@@ -24,7 +24,7 @@ import (
 // A correct operator can show both signs, for example while a Secret is rotated several times. So
 // no hold is final: it ends when the template has lasted long enough.
 
-var errRestless = errors.New("spec.template keeps changing for the same spec: sort what comes from a map, " +
+var errTemplateChanges = errors.New("spec.template keeps changing for the same spec: sort what comes from a map, " +
 	"and use no clock, random value, resourceVersion, or status that a rollout changes")
 
 const (
@@ -64,7 +64,7 @@ func (r *round) observe(templates []*corev1.PodTemplateSpec) (hasChanged bool) {
 	c, now := &r.changes, time.Now()
 	isEdit := c.generation != r.Resource.GetGeneration()
 	if c.generation = r.Resource.GetGeneration(); isEdit {
-		r.trial.retryAt = time.Time{} // the edit may have corrected a field beside the template
+		r.dryRunResult.retryAt = time.Time{} // the edit may have corrected a field beside the template
 	}
 	if sameTemplates(c.templates, templates) {
 		return false
@@ -79,7 +79,7 @@ func (r *round) observe(templates []*corev1.PodTemplateSpec) (hasChanged bool) {
 	} else if c.isSteady {
 		next.updates = max(0, c.updates-int(age/longLife))
 	}
-	r.changes, r.trial = next, trial{}
+	r.changes, r.dryRunResult = next, dryRunResult{}
 	return true
 }
 
@@ -90,7 +90,7 @@ func (r *round) acceptStoredTemplate() error {
 		// The hold itself changes the status, and that can bring the stored template back. The next
 		// plan would then end the hold, and the one after it begin another, as fast as they can write.
 		if c.differences >= maxDifferences && !c.isEdit && r.Observed.Now.Before(c.steadyAt()) {
-			return errRestless
+			return errTemplateChanges
 		}
 		c.isHeld, c.since = false, time.Now()
 	}
@@ -140,9 +140,9 @@ func (r *round) awaitSteadyTemplate() error {
 	}
 	if c.differences >= maxDifferences || c.updates >= maxUpdates {
 		c.isHeld = true
-		return errRestless
+		return errTemplateChanges
 	}
-	return ErrUnsure
+	return ErrNewTemplate
 }
 
 // isRepeatable calls the user's functions again with the same input, and observes each result. Slow
@@ -172,7 +172,7 @@ func (r *round) templatesAgain() ([]*corev1.PodTemplateSpec, error) {
 		return nil, err
 	}
 	var calls []call
-	if !r.isBypassed {
+	if !r.isInterceptDropped {
 		_, err = r.planWith(workload, func(planned plan.Object, observed workloads.Observed, next planFunc) (workloads.Result, error) {
 			calls = append(calls, call{workload: planned})
 			return next(planned, observed)
@@ -183,7 +183,7 @@ func (r *round) templatesAgain() ([]*corev1.PodTemplateSpec, error) {
 
 // templates returns what the planner has got. If a wrapper conceals that, only Workload is judged.
 func (r *round) templates(converted plan.Object, calls []call) (templates []*corev1.PodTemplateSpec) {
-	if r.isBypassed {
+	if r.isInterceptDropped {
 		calls = []call{{workload: converted}}
 	}
 	for _, c := range calls {

@@ -21,14 +21,14 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// This file doubts a pod template whose pods the API server would refuse. Otherwise an update would
+// This file finds a pod template whose pods the API server would refuse. Otherwise an update would
 // delete a pod, and only then learn that it cannot create the replacement.
 
 const (
 	// dryRunTimeout keeps a webhook that hangs from blocking the worker.
 	dryRunTimeout = 3 * time.Second
-	// retryTrial is when to ask again. No event says that a LimitRange or a role was corrected.
-	retryTrial = 10 * time.Second
+	// retryInterval is when to ask again. No event says that a LimitRange or a role was corrected.
+	retryInterval = 10 * time.Second
 	// maxServerErrors is how many errors of the API server an update waits for. They are common after a
 	// restart of an operator that serves a webhook. But a webhook may also fail only in dry runs.
 	maxServerErrors = 2
@@ -39,46 +39,46 @@ var (
 	errServer       = errors.New("the dry run of the new pod template has failed")
 )
 
-// trial is what the API server has said about the current templates.
-type trial struct {
+// dryRunResult is what the API server has said about the current templates.
+type dryRunResult struct {
 	hasPassed    bool
-	doubt        error
+	err          error
 	retryAt      time.Time
 	serverErrors int
 }
 
-// tryTemplates returns why the API server would refuse the new children, or nil.
-func (r *round) tryTemplates(ctx context.Context, updates []call) error {
-	t := &r.trial
-	if t.hasPassed || time.Now().Before(t.retryAt) {
-		return t.doubt
+// dryRunTemplates returns why the API server would refuse the new children, or nil.
+func (r *round) dryRunTemplates(ctx context.Context, updates []call) error {
+	last := &r.dryRunResult
+	if last.hasPassed || time.Now().Before(last.retryAt) {
+		return last.err
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
-	var doubt error
+	var err error
 	for _, update := range updates {
-		if doubt = r.tryTemplate(ctx, update); doubt != nil {
+		if err = r.dryRunTemplate(ctx, update); err != nil {
 			break
 		}
 	}
-	wasRefused := t.doubt != nil && !errors.Is(t.doubt, errServer)
+	wasRefused := last.err != nil && !errors.Is(last.err, errServer)
 	switch {
-	case !errors.Is(doubt, errServer):
-		t.doubt = doubt
+	case !errors.Is(err, errServer):
+		last.err = err
 	case wasRefused: // the last answer still counts
-	case ctx.Err() == nil && t.serverErrors < maxServerErrors:
-		t.doubt = doubt
-		t.serverErrors++
+	case ctx.Err() == nil && last.serverErrors < maxServerErrors:
+		last.err = err
+		last.serverErrors++
 	default: // a slow webhook would not stop a built-in workload either
-		t.doubt = nil
+		last.err = nil
 	}
-	t.hasPassed, t.retryAt = t.doubt == nil, time.Now().Add(retryTrial)
-	return t.doubt
+	last.hasPassed, last.retryAt = last.err == nil, time.Now().Add(retryInterval)
+	return last.err
 }
 
-// tryTemplate creates one child in a dry run. A refusal by a quota or a webhook is no doubt: the
-// deleted pod may make room, and a built-in workload would go on, too.
-func (r *round) tryTemplate(ctx context.Context, update call) error {
+// dryRunTemplate creates one child in a dry run. A refusal by a quota or a webhook holds nothing:
+// the deleted pod may make room, and a built-in workload would go on, too.
+func (r *round) dryRunTemplate(ctx context.Context, update call) error {
 	sample := r.sampleOf(update.workload)
 	if sample == nil {
 		return nil
@@ -203,7 +203,7 @@ func (r *round) someNode() string {
 // throughWrappers returns a new object as it leaves the wrappers, which may complete it. They get a
 // plan that creates only this object.
 func (r *round) throughWrappers(obj plan.Object) plan.Object {
-	if r.isBypassed {
+	if r.isInterceptDropped {
 		return obj
 	}
 	actions := []plan.Action{plan.Create{Object: apicalls.Copy(obj)}}
