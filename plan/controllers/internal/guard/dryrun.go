@@ -29,9 +29,9 @@ const (
 	dryRunTimeout = 3 * time.Second
 	// retryInterval is when to ask again. No event says that a LimitRange or a role was corrected.
 	retryInterval = 10 * time.Second
-	// maxServerErrors is how many errors of the API server an update waits for. They are common after a
+	// maxServerErrorWait is how long errors of the API server hold an update. They are common after a
 	// restart of an operator that serves a webhook. But a webhook may also fail only in dry runs.
-	maxServerErrors = 2
+	maxServerErrorWait = 20 * time.Second
 )
 
 var (
@@ -41,16 +41,16 @@ var (
 
 // dryRunResult is what the API server has said about the current templates.
 type dryRunResult struct {
-	hasPassed    bool
-	err          error
-	retryAt      time.Time
-	serverErrors int
+	hasPassed  bool
+	err        error
+	retryAt    time.Time
+	generation int64 // of the resource. An edit may correct a field beside the template
 }
 
 // dryRunTemplates returns why the API server would refuse the new children, or nil.
 func (r *round) dryRunTemplates(ctx context.Context, updates []call) error {
-	last := &r.dryRunResult
-	if last.hasPassed || time.Now().Before(last.retryAt) {
+	last, generation := &r.update.dryRun, r.Resource.GetGeneration()
+	if last.hasPassed || last.generation == generation && time.Now().Before(last.retryAt) {
 		return last.err
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
@@ -65,14 +65,15 @@ func (r *round) dryRunTemplates(ctx context.Context, updates []call) error {
 	switch {
 	case !errors.Is(err, errServer):
 		last.err = err
-	case wasRefused: // the last answer still counts
-	case ctx.Err() == nil && last.serverErrors < maxServerErrors:
+	case wasRefused:
+		// The last answer still counts.
+	case ctx.Err() == nil && !r.hasWaited(maxServerErrorWait):
 		last.err = err
-		last.serverErrors++
 	default: // a slow webhook would not stop a built-in workload either
 		last.err = nil
 	}
-	last.hasPassed, last.retryAt = last.err == nil, time.Now().Add(retryInterval)
+	last.hasPassed = last.err == nil
+	last.generation, last.retryAt = generation, time.Now().Add(retryInterval)
 	return last.err
 }
 

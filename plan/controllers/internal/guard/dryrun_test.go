@@ -75,6 +75,21 @@ func TestServerErrorsEndNoHold(t *testing.T) {
 	})
 }
 
+// A webhook fails each dry run, and no token lasts as long as the guard waits for an answer.
+func TestServerErrorsStopNoRotation(t *testing.T) {
+	onCluster(t, "StatefulSet", "StatefulSet", func(c *cluster) {
+		c.settle()
+		c.answer = func(context.Context, plan.Object) error { return apierrors.NewServiceUnavailable("down") }
+		for token := range 5 {
+			c.release(image("v2"), func(workload plan.Object) { setArgument(workload, token) })
+			c.run(5 * time.Second)
+		}
+		if c.deleted == 0 {
+			c.Error("no update has begun")
+		}
+	})
+}
+
 // The update mounts a volume that only a wrapper adds, from the labels of the pod.
 func TestSampleIsWhatTheHostWouldSend(t *testing.T) {
 	for _, kind := range []string{"StatefulSet", "DaemonSet"} {

@@ -45,12 +45,12 @@ type cluster struct {
 	// webhook changes each new object on its way to the store.
 	webhook func(plan.Object)
 
-	conversions, dryRuns int
-	warnings             []string
-	deleted              int // pods that the operator has deleted
-	lastPlan             time.Time
-	plansAtOnce          int
-	known                []types.UID
+	plans, conversions, dryRuns int
+	warnings                    []string
+	deleted                     int // pods that the operator has deleted
+	lastPlan                    time.Time
+	plansAtOnce                 int
+	known                       []types.UID
 }
 
 // onCluster runs a test on a new cluster, in which the operator has not planned yet.
@@ -117,6 +117,7 @@ func (c *cluster) plan(stored plan.Object, observed workloads.Observed) (workloa
 	if c.plansAtOnce++; c.plansAtOnce > 100 {
 		c.Fatal("the plans do not come to rest")
 	}
+	c.plans++
 	convert := func() (plan.Object, error) {
 		workload := apicalls.Copy(stored)
 		c.conversions++

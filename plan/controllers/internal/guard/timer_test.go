@@ -37,7 +37,9 @@ func TestTemplateThatDiffersForTheSameInput(t *testing.T) {
 					}
 					c.settle()
 					c.edit(image("v2"))
-					c.settle()
+					c.run(29 * time.Second)
+					c.expectWarning("")
+					c.run(2 * time.Second)
 					c.expectWarning("UpdateHeld: spec.template keeps changing")
 					c.lose(c.pods()[0])
 					c.restart()
@@ -53,28 +55,100 @@ func TestTemplateThatDiffersForTheSameInput(t *testing.T) {
 	}
 }
 
-// A template that reads what its rollout changes costs some pods. Then the deletions end, or become
-// so rare that a person can act.
-func TestTemplateThatReadsItsRollout(t *testing.T) {
-	for name, value := range map[string]func(plan.Object) any{
-		"ready pods":      func(w plan.Object) any { return statusOf(w).ReadyReplicas + statusOf(w).NumberReady },
-		"updated pods":    func(w plan.Object) any { return statusOf(w).UpdatedReplicas + statusOf(w).UpdatedNumberScheduled },
-		"resourceVersion": func(w plan.Object) any { return w.GetResourceVersion() },
-	} {
-		for _, kind := range kindsWithRevisions {
-			onCluster(t, name+" of a "+kind, kind, func(c *cluster) {
-				c.settle()
-				c.convert = func(workload plan.Object) { setArgument(workload, value(workload)) }
-				c.run(4 * time.Minute)
-				c.expectWarning("UpdateHeld: spec.template keeps changing")
-				cost := c.deleted
-				c.Logf("%d pods were deleted", cost)
-				c.run(6 * time.Minute)
-				if cost > 9 || c.deleted > cost {
-					c.Errorf("%d pods were deleted in 4 minutes, and %d in 10 minutes", cost, c.deleted)
-				}
-			})
+// Slow functions are repeated 8 times, and fast ones 64 times.
+func TestRepetitions(t *testing.T) {
+	for took, want := range map[time.Duration]int{0: 64, 2 * time.Millisecond: 25, 60 * time.Millisecond: 8} {
+		onCluster(t, fmt.Sprint("Workload takes ", took), "StatefulSet", func(c *cluster) {
+			c.settle()
+			c.convert = func(plan.Object) { time.Sleep(took) }
+			c.edit(image("typo"))
+			c.run(time.Second / 2) // one plan, and another one after a second
+			c.expectWarning("UpdateHeld: the API server would refuse")
+			if repetitions := c.conversions - c.plans; repetitions != want {
+				c.Errorf("%d repetitions, want %d", repetitions, want)
+			}
+		})
+	}
+}
+
+// The time of the plan is a clock, too, even if the functions are so slow that the second ends
+// during a plan.
+func TestWrapperThatReadsTheTimeOfThePlan(t *testing.T) {
+	onCluster(t, "StatefulSet", "StatefulSet", func(c *cluster) {
+		c.settle()
+		c.wrap(func(workload plan.Object, observed workloads.Observed, inner planFunc) (workloads.Result, error) {
+			setArgument(workload, observed.Now.Unix())
+			time.Sleep(400 * time.Millisecond)
+			return inner(workload, observed)
+		})
+		now := time.Now()
+		for range 5 {
+			c.host.Settle(now)
 		}
+		c.settle()
+		c.expectNoDeletion()
+	})
+}
+
+// The first second of an update creates no pod from the old template.
+func TestWaitCreatesNoOldPod(t *testing.T) {
+	onCluster(t, "one edit updates and scales", "StatefulSet", func(c *cluster) {
+		c.settle()
+		c.edit(image("v2"), inSpec(`"replicas": 4`))
+		c.settle()
+		c.expect("after the update", "v2 v2 v2 v2")
+		if c.deleted != 3 {
+			c.Errorf("%d pods were deleted, want 3", c.deleted)
+		}
+	})
+	onCluster(t, "the user corrects the template, and deletes the stuck pod", "StatefulSet", func(c *cluster) {
+		c.settle()
+		c.edit(image("bad"))
+		c.settle()
+		c.edit(image("v2"))
+		c.lose(c.pods()[2])
+		c.settle()
+		c.expect("after the correction", "v2 v2 v2")
+	})
+}
+
+// Each update begins after a second, however many have come before it, and although none has ended.
+func TestNoWaitGrows(t *testing.T) {
+	for _, kind := range kindsWithRevisions {
+		onCluster(t, kind, kind, func(c *cluster) {
+			c.settle()
+			for token := range 10 {
+				c.release(image("bad"), func(workload plan.Object) { setArgument(workload, token) })
+				c.run(time.Second)
+				revisions := slices.Concat(c.host.Store.List("ReplicaSet", ""), c.host.Store.List("ControllerRevision", ""))
+				if want := token + 2; len(revisions) != want {
+					c.Fatalf("%d revisions after the token %d, want %d", len(revisions), token, want)
+				}
+			}
+			c.expectWarning("")
+		})
+	}
+}
+
+// A wait ends with the plan that does not wait. The next update starts from the beginning.
+func TestEarlierWaitIsForgotten(t *testing.T) {
+	for name, meanwhile := range map[string]func(plan.Object){
+		"the edit is undone":      image("v1"),
+		"the workload is invalid": inSpec(`"replicas": -1`),
+		"the update is held":      image("typo"),
+	} {
+		onCluster(t, name, "StatefulSet", func(c *cluster) {
+			c.settle()
+			c.release(image("v2"))
+			c.run(0)
+			c.release(meanwhile)
+			c.run(35 * time.Second)
+			c.warnings = nil
+			c.release(image("v3"))
+			c.settle()
+			c.expect("after the update", "v3 v3 v3")
+			c.expectWarning("")
+		})
 	}
 }
 
@@ -83,13 +157,12 @@ func TestChangesOfACorrectOperator(t *testing.T) {
 	for name, test := range map[string]struct {
 		pauses  []time.Duration // after each change
 		isStuck bool            // no rollout ends
-		warning string
 	}{
 		"three within a rollout":    {pauses: slices.Repeat([]time.Duration{2 * time.Second}, 3)},
 		"each after its rollout":    {pauses: slices.Repeat([]time.Duration{15 * time.Second}, 6)},
 		"rarely, in a stuck update": {pauses: slices.Repeat([]time.Duration{11 * time.Minute}, 4), isStuck: true},
-		"many within a rollout":     {pauses: slices.Repeat([]time.Duration{2 * time.Second}, 6), warning: "UpdateHeld"},
-		"many within a second":      {pauses: make([]time.Duration, 6), warning: "UpdateHeld"},
+		"many within a rollout":     {pauses: slices.Repeat([]time.Duration{2 * time.Second}, 6)},
+		"many within a second":      {pauses: make([]time.Duration, 6)},
 	} {
 		onCluster(t, name, "StatefulSet", func(c *cluster) {
 			c.settle()
@@ -102,7 +175,7 @@ func TestChangesOfACorrectOperator(t *testing.T) {
 			}
 			c.edit(policy(""))
 			c.run(30 * time.Second)
-			c.expectWarning(test.warning)
+			c.expectWarning("")
 			for _, pod := range c.pods() {
 				if args := pod.Spec.Containers[0].Args; !slices.Equal(args, []string{fmt.Sprint(len(test.pauses) - 1)}) {
 					c.Errorf("%s has the arguments %q", pod.Name, args)
@@ -117,6 +190,7 @@ func TestQuickEditsStopNoRepair(t *testing.T) {
 		c.settle()
 		c.lose(c.pods()[0])
 		for i := range 6 {
+			time.Sleep(500 * time.Millisecond)
 			c.edit(image(fmt.Sprint("v2.", i)))
 			c.run(0)
 		}
