@@ -44,6 +44,8 @@ type cluster struct {
 	answer func(context.Context, plan.Object) error
 	// webhook changes each new object on its way to the store.
 	webhook func(plan.Object)
+	// reorder changes the order in which the cache lists objects.
+	reorder func([]plan.Object)
 
 	plans, conversions, dryRuns int
 	warnings                    []string
@@ -125,6 +127,13 @@ func (c *cluster) plan(stored plan.Object, observed workloads.Observed) (workloa
 		return workload, nil
 	}
 	workload, _ := convert()
+	if list := observed.List; c.reorder != nil {
+		observed.List = func(kind string) []plan.Object {
+			objects := slices.Clone(list(kind))
+			c.reorder(objects)
+			return objects
+		}
+	}
 	result, err := c.guard.Plan(c.Context(), guard.Input{
 		Planner: c.planner, Resource: stored, Kind: appsv1.SchemeGroupVersion.WithKind(c.planner.Name),
 		Workload: workload, Observed: observed,
@@ -133,11 +142,6 @@ func (c *cluster) plan(stored plan.Object, observed workloads.Observed) (workloa
 			c.dryRuns++
 			return c.answer(ctx, obj)
 		},
-		Controlled: func(kind string) []plan.Object {
-			all := slices.Clone(c.host.Store.List(kind, ""))
-			return slices.DeleteFunc(all, func(obj plan.Object) bool { return !metav1.IsControlledBy(obj, stored) })
-		},
-		NamedAfterWorkload: func(string) []plan.Object { return nil },
 	})
 	if errors.Is(err, guard.ErrNewTemplate) {
 		return workloads.Result{Memory: observed.Memory}, nil
