@@ -244,9 +244,7 @@ func (c *cluster) run(duration time.Duration) {
 			step = 5 * time.Second // this saves CPU time
 		}
 		c.host.Settle(time.Now())
-		for _, pod := range c.pods() {
-			c.runKubelet(pod)
-		}
+		c.runKubelets()
 		var present []types.UID
 		for _, pod := range c.pods() {
 			present = append(present, pod.UID)
@@ -260,18 +258,28 @@ func (c *cluster) run(duration time.Duration) {
 // settle lets a rollout finish.
 func (c *cluster) settle() { c.run(20 * time.Second) }
 
+func (c *cluster) runKubelets() {
+	for _, pod := range c.pods() {
+		c.runKubelet(pod)
+	}
+}
+
+// nodeOf returns the node for which a DaemonSet has made a pod. All other pods run on the first node.
+func nodeOf(pod *corev1.Pod) string {
+	if pod.Spec.Affinity == nil {
+		return "node-0"
+	}
+	required := pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution
+	return required.NodeSelectorTerms[0].MatchFields[0].Values[0]
+}
+
 func (c *cluster) runKubelet(pod *corev1.Pod) {
 	switch {
 	case pod.DeletionTimestamp != nil:
 		c.remove(pod)
 	case pod.Spec.NodeName == "":
-		node := "node-0"
-		if pod.Spec.Affinity != nil {
-			required := pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution
-			node = required.NodeSelectorTerms[0].MatchFields[0].Values[0]
-		}
-		c.succeed(c.host.Store.Bind(plan.RefTo(pod), plan.Ref{APIVersion: "v1", Kind: "Node", Name: node}))
-	case pod.Status.Phase != corev1.PodRunning:
+		c.succeed(c.host.Store.Bind(plan.RefTo(pod), plan.Ref{APIVersion: "v1", Kind: "Node", Name: nodeOf(pod)}))
+	case pod.Status.Phase != corev1.PodRunning && pod.Status.Phase != corev1.PodFailed:
 		pod = pod.DeepCopy()
 		pod.Status.Phase = corev1.PodRunning
 		if pod.Spec.Containers[0].Image != "bad" {
