@@ -70,6 +70,7 @@ func buildProgram(t testing.TB) string {
 var images = map[string]components.Behavior{
 	"task":    {Run: time.Second},
 	"failure": {Run: time.Second, ExitCodes: []int32{1}},
+	"unready": {NeverReady: true},
 	"slow:2":  {Ready: 500 * time.Millisecond},
 	"slow:3":  {Ready: 500 * time.Millisecond},
 }

@@ -18,6 +18,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	quantity "k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
@@ -41,12 +42,19 @@ var correctOperators = map[string]struct {
 	"a webhook hangs":                    {"StatefulSet", hangingWebhook},
 	"a LimitRange is wrong for a while":  {"StatefulSet", wrongLimitRange},
 	"a restart":                          {"StatefulSet", cheapRestart},
+	"a burst of certificates":            {"StatefulSet", certificateBurst},
+	"a slow Workload":                    {"StatefulSet", slowWorkload},
+	"an upgrade in five steps":           {"StatefulSet", upgradeInSteps},
+	"a part of the status":               {"StatefulSet", partOfTheStatus},
 	"the only pod is relabeled":          {"ReplicaSet", relabeledOnlyPod},
 	"a random token":                     {"ReplicaSet", randomToken},
 	"a migration precedes the version":   {"Deployment", protocolFromStatus},
 	"a checksum of a ConfigMap":          {"Deployment", configChecksum},
 	"a wrapper sorts what a map returns": {"Deployment", sortingWrapper},
 	"a list of peers":                    {"Deployment", peersFromReplicas},
+	"a token after an outage":            {"Deployment", tokenAfterOutage},
+	"six attempts at a configuration":    {"Deployment", attemptsAtConfiguration},
+	"a sick node":                        {"DaemonSet", sickNode},
 	"a volume for each node":             {"DaemonSet", volumeFromWrapper},
 	"a setting for the cluster's size":   {"DaemonSet", sizeFromStatus},
 	"a timestamp with OnDelete":          {"DaemonSet", timestampWithOnDelete},
@@ -386,6 +394,165 @@ func timestampWithOnDelete(o *operator) {
 func timestampInJob(o *operator) {
 	o.keepsOldPods = true
 	o.inWorkload(func(_ *store, workload plan.Object) { setArgument(workload, time.Now().Format(time.RFC3339Nano)) })
+}
+
+// followSecrets lets a wrapper put the values of all Secrets into the template. With a value that
+// begins with "bad", no pod becomes ready. seen is what the wrapper has put there last.
+func (o *operator) followSecrets() (seen *atomic.Value) {
+	seen = &atomic.Value{}
+	o.Planner.Observes = append(o.Planner.Observes, "Secret")
+	o.inWrapper(func(workload plan.Object, observed workloads.Observed) {
+		var values []string
+		for _, secret := range observed.List("Secret") {
+			values = append(values, string(secret.(*corev1.Secret).Data["value"]))
+		}
+		slices.Sort(values)
+		argument := strings.Join(values, "")
+		setArgument(workload, argument)
+		if strings.HasPrefix(argument, "bad") {
+			addUnreadyContainer(&workloads.Template(workload).Spec)
+		}
+		seen.Store(argument)
+	})
+	return seen
+}
+
+func addUnreadyContainer(spec *corev1.PodSpec) {
+	spec.Containers = append(spec.Containers, corev1.Container{Name: "sidecar", Image: "unready"})
+}
+
+func (o *operator) setSecret(name, value string) {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: name}}
+	secret.StringData = map[string]string{"value": value}
+	if o.Update(o.t.Context(), secret) != nil {
+		o.create(secret)
+	}
+}
+
+// podsWith counts the pods whose argument begins with a text.
+func (o *operator) podsWith(prefix string) (count int) {
+	for _, pod := range o.pods() {
+		if strings.HasPrefix(strings.Join(pod.Spec.Containers[0].Args, ""), prefix) {
+			count++
+		}
+	}
+	return count
+}
+
+// rollOutSecret gives a Secret one value after the other, each as soon as enough pods have the last.
+func (o *operator) rollOutSecret(pods int, values ...string) {
+	for _, value := range values {
+		o.setSecret("db", value)
+		o.await("pods with "+value, func() bool { return o.podsWith(value) >= pods })
+	}
+}
+
+// For three tokens, new pods do not become ready. Then a token has to reach a pod, although the next
+// one comes every five seconds.
+func tokenAfterOutage(o *operator) {
+	o.db.Spec.Replicas = 1
+	o.followSecrets()
+	o.scene = func() {
+		o.rollOutSecret(1, "bad1", "bad2", "bad3")
+		var rotated time.Time
+		o.await("a pod with a good token", func() bool {
+			if time.Since(rotated) > 5*time.Second {
+				rotated = time.Now()
+				o.setSecret("db", "good"+rand.Text())
+			}
+			return o.podsWith("good") > 0
+		})
+	}
+}
+
+// The application is down until the user gets its configuration right.
+func attemptsAtConfiguration(o *operator) {
+	o.db.Spec.Replicas = 1
+	o.followSecrets()
+	o.inWorkload(func(_ *store, workload plan.Object) {
+		workload.(*appsv1.Deployment).Spec.Strategy.Type = appsv1.RecreateDeploymentStrategyType
+	})
+	o.scene = func() { o.rollOutSecret(1, "bad1", "bad2", "bad3", "bad4", "bad5", "good") }
+}
+
+// The agent is never ready on one node, so no rollout ends. Each token still reaches all nodes.
+func sickNode(o *operator) {
+	o.followSecrets()
+	o.addWebhook(func(_ context.Context, pod *corev1.Pod) {
+		if strings.Contains(pod.Spec.Affinity.String(), "node2") {
+			addUnreadyContainer(&pod.Spec)
+		}
+	})
+	o.inWorkload(func(_ *store, workload plan.Object) {
+		both := &appsv1.RollingUpdateDaemonSet{MaxUnavailable: new(intstr.FromInt32(2))}
+		workload.(*appsv1.DaemonSet).Spec.UpdateStrategy.RollingUpdate = both
+	})
+	o.scene = func() { o.rollOutSecret(2, "token1", "token2", "token3", "token4", "token5") }
+}
+
+// A new CA issues eight certificates, each as soon as the operator has seen the last one.
+func certificateBurst(o *operator) {
+	seen, issued := o.followSecrets(), ""
+	o.argument = func() string { return issued }
+	o.scene = func() {
+		for name := range strings.SplitSeq("abcdefgh", "") {
+			o.setSecret(name, name)
+			issued += name
+			o.await("a plan with the certificate "+name, func() bool { return seen.Load() == issued })
+		}
+		o.awaitStore("the new certificates")
+	}
+}
+
+// Workload renders a chart. Other resources wait for the same workers, so an update must not call
+// it very often.
+func slowWorkload(o *operator) {
+	var calls atomic.Int32
+	o.db.Spec.Replicas = 1
+	o.inWorkload(func(s *store, workload plan.Object) {
+		if s.Spec.Changed {
+			calls.Add(1)
+			time.Sleep(10 * time.Millisecond)
+			setArgument(workload, "rendered")
+		}
+	})
+	o.scene = func() {
+		o.patch(o.db, `{"spec": {"changed": true}}`)
+		o.await("the update", func() bool { return o.podsWith("rendered") == 1 })
+		if calls.Load() > 35 {
+			o.t.Errorf("%d calls of Workload for the update of one pod", calls.Load())
+		}
+	}
+}
+
+// The status remembers the step of an upgrade. The next step begins when the last one is rolled out.
+func upgradeInSteps(o *operator) {
+	const lastStep = "....."
+	stepOf := func(s *store) string { step, _ := s.Status["step"].(string); return step }
+	o.db.Spec.Replicas = 1
+	o.inWorkload(func(s *store, workload plan.Object) { setArgument(workload, stepOf(s)) })
+	o.inStatus(func(s *store, isDone bool) {
+		if isDone && s.Spec.Changed && stepOf(s) != lastStep {
+			s.Status["step"] = stepOf(s) + "."
+		}
+	})
+	o.scene = func() {
+		o.patch(o.db, `{"spec": {"changed": true}}`)
+		o.await("the last step", func() bool { return o.podsWith(lastStep) == 1 })
+	}
+}
+
+// The resource keeps only the field that a StatefulSet needs, so no status says that a rollout has
+// ended.
+func partOfTheStatus(o *operator) {
+	o.db.Spec.Replicas = 1
+	o.followSecrets()
+	inner := o.SetStatus
+	o.SetStatus = func(s *store, workload plan.Object) {
+		revision := workload.(*appsv1.StatefulSet).Status.CurrentRevision
+		inner(s, &appsv1.StatefulSet{Status: appsv1.StatefulSetStatus{CurrentRevision: revision}})
+	}
+	o.scene = func() { o.rollOutSecret(1, "token1", "token2", "token3", "token4", "token5") }
 }
 
 // tryPod returns the answer to a dry run of the pod "probe".
