@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/templates"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -67,6 +68,12 @@ func (p Pod) Template() *corev1.PodTemplateSpec {
 		}
 	}
 	return nil
+}
+
+// IsInjected reports whether admission has added a container to the pod.
+func (p Pod) IsInjected(container string) bool {
+	template := p.Template()
+	return template != nil && pods.Container(&corev1.Pod{Spec: template.Spec}, container).Name != container
 }
 
 // HasOtherJobs reports whether the next Job of a CronJob differs from this one in what may make it
