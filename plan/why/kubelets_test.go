@@ -163,6 +163,9 @@ func contextCases() map[string]kubeletCase {
 		return fmt.Sprintf(`{apiVersion: v1, kind: Secret, metadata: {name: cert, namespace: shop, creationTimestamp: %q}, data: {crt: ''}}`,
 			minutesAgo(minutes))
 	}
+	cannotStart := func(message string) string {
+		return strings.Replace(crashing(128, ""), "exitCode", fmt.Sprintf("reason: StartError, message: %q, exitCode", message), 1)
+	}
 	execFails := func(problem string) (all []string) {
 		for i := range 3 {
 			message := fmt.Sprintf(`Liveness probe errored: failed to start exec "%064d": %s`, i, problem)
@@ -181,6 +184,46 @@ func contextCases() map[string]kubeletCase {
 		},
 		"a user may need a group": {age: 9, pod: emptyDir + user(1000), container: mount, status: crashing(1, ""), log: denied, says: "fsGroup"},
 		"root needs no group":     {age: 9, pod: emptyDir + user(0), container: mount, status: crashing(1, ""), log: denied, never: "fsGroup"},
+		"a claim on a hostPath volume": {
+			age: 9, pod: "volumes: [{name: v, persistentVolumeClaim: {claimName: v}}]," + user(1000), container: mount,
+			status: crashing(1, ""), log: denied,
+			others: []string{
+				`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: v, namespace: shop}, spec: {volumeName: v}, status: {phase: Bound}}`,
+				`{apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {hostPath: {path: /srv}}, status: {phase: Bound}}`,
+			},
+			says: "is a hostPath volume", never: "fsGroup",
+		},
+		"a path outside the volume": {
+			age: 9, pod: emptyDir + user(1000), container: mount, status: crashing(1, ""), log: "open /var/data/db: permission denied",
+			never: "fsGroup",
+		},
+		"a script in a volume": {
+			age: 9, pod: secretVolume, container: mount, status: cannotStart(`exec: "/data/run.sh": permission denied`),
+			says: "(?s)not executable in volume v.*defaultMode", never: "image",
+		},
+		"a script that a volume lacks": {
+			age: 9, pod: secretVolume, container: mount, status: cannotStart(`exec: "/data/run.sh": stat /data/run.sh: no such file or directory`),
+			says: "volume v has no executable", never: "image",
+		},
+		"a volume covers the token": {
+			age: 9, pod: secretVolume, container: "volumeMounts: [{name: v, mountPath: /run/secrets}],",
+			status: cannotStart(`error mounting "/token" to rootfs at "/var/run/secrets/kubernetes.io/serviceaccount": ` +
+				`mkdir /run/containerd/1/rootfs/run/secrets/kubernetes.io: read-only file system: unknown`),
+			says: "volume v at /run/secrets covers another mount",
+		},
+		"a probe that needs a login": {
+			age: 9, container: probe, status: neverReady(9),
+			others: []string{warningYAML("Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 403", 0)},
+			says:   "(?s)^Stuck.*403.*needs no login",
+		},
+		"a program that waits": {
+			age: 9, container: probe, status: neverReady(9), log: "asking for a token\nnone is free, waiting",
+			says: "log ends with: .none is free",
+		},
+		"a farewell is not quoted as the end": {
+			age: 9, status: crashing(1, ""), log: "the license has expired\nexiting",
+			says: "log says: .the license", never: "ends with",
+		},
 		"a program on loopback": {
 			age: 9, container: probe, status: neverReady(9), others: []string{refused}, log: "Uvicorn running on http://localhost:80",
 			says: "listens only on localhost:80",

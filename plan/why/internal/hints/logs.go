@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
@@ -62,14 +63,8 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 	complaint, limits := strings.ToLower(words.LastWords(found.Log)), p.Container.Resources.Limits
 	security := generic.Deref(p.Container.SecurityContext, corev1.SecurityContext{})
 	ofPod := generic.Deref(p.Spec.SecurityContext, corev1.PodSecurityContext{})
-	mount := corev1.VolumeMount{}
-	for _, m := range p.Container.VolumeMounts {
-		if strings.Contains(complaint, strings.ToLower(m.MountPath)) &&
-			len(m.MountPath) > max(1, len(mount.MountPath)) {
-			mount = m
-		}
-	}
-	volume := objects.Volume(&p.Spec, mount.Name)
+	mount := p.MountIn(complaint)
+	volume := behindClaim(p, objects.Volume(&p.Spec, mount.Name))
 	user := cmp.Or(security.RunAsUser, ofPod.RunAsUser)
 	setting, advice := "", ""
 	switch isDenied := strings.Contains(complaint, "permission denied") ||
@@ -110,8 +105,9 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 	case loopbackAddress(found) != "":
 		setting = "the program listens only on " + loopbackAddress(found) + ", but the kubelet probes the pod IP"
 		advice = "make the program listen on 0.0.0.0"
-	case strings.Contains(complaint, "address already in use") && p.Spec.HostNetwork:
-		setting, advice = "the pod uses hostNetwork, and shares the ports of node "+p.Spec.NodeName, "use another port"
+	case portIsTaken.MatchString(complaint) && p.Spec.HostNetwork:
+		setting = "the pod uses hostNetwork, and shares the ports of node " + p.Spec.NodeName
+		advice = "if a pod has the port, declare it as a containerPort in both pods, so that they get different nodes. Otherwise use another port"
 	case network.NoSuchHost.MatchString(complaint) && ownResolver(p) != "":
 		setting, advice = ownResolver(p), "check dnsPolicy and dnsConfig"
 	case unexpanded.MatchString(found.Log):
@@ -145,7 +141,19 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 	}
 }
 
+// behindClaim adds to a volume whether its claim is bound to a hostPath or an NFS volume. The kubelet
+// applies no fsGroup to these.
+func behindClaim(p subject.Pod, volume corev1.Volume) corev1.Volume {
+	if claim := p.Claim(pods.ClaimName(p.Pod, volume)); claim != nil {
+		if bound, isKnown := p.Cluster.Get(p.Ref("PersistentVolume", claim.Spec.VolumeName)).(*corev1.PersistentVolume); isKnown {
+			volume.HostPath, volume.NFS = bound.Spec.HostPath, bound.Spec.NFS
+		}
+	}
+	return volume
+}
+
 var (
+	portIsTaken = regexp.MustCompile(`(?i)address (?:already )?in use`)
 	leftOver    = regexp.MustCompile(`already exists|file exists|not empty`)
 	cannotWrite = regexp.MustCompile(`(?:unable to|cannot|can't|could not|failed to) (?:open|create|write)[^/]*/[^:]*$`) // without another reason
 )

@@ -52,7 +52,7 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 		}
 		return found
 	}
-	return &finding.Finding{
+	found := &finding.Finding{
 		Reason: reasons.PodTerminating,
 		Cause:  fmt.Sprintf("pod %s is stuck terminating", p.Name),
 		Facts:  []string{fmt.Sprintf("the kubelet of node %s has not stopped the pod", p.Spec.NodeName)},
@@ -60,6 +60,20 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 		Fixes: p.DescribeNode().
 			With("check the node, and then read the log of its kubelet"),
 	}
+	// A second deletion shortens the grace period in the metadata, but not in the kubelet.
+	own := generic.Deref(p.Spec.TerminationGracePeriodSeconds, 0)
+	if generic.Deref(p.DeletionGracePeriodSeconds, own) < own && p.Since(p.DeletionTimestamp.Time).Seconds() < float64(own) {
+		found.Facts = []string{"if it was deleted twice, its preStop hook and its containers still have the first, longer grace period"}
+		found.Fixes = showShutdown(p).Then(found.Fixes)
+	}
+	return found
+}
+
+// showShutdown has no command that ends the wait, because a kubelet that has begun to stop a pod
+// ignores a shorter grace period. A forced deletion would leave the containers running.
+func showShutdown(p subject.Pod) fix.Commands {
+	return fix.Look(p.Namespace, "logs %s --all-containers --tail=20", p.Name).
+		With("may show what the pod waits for. Deleting the pod again does not stop it sooner")
 }
 
 // endlessGrace is a remaining grace period that is too long to wait for. Operators set days to mean
@@ -104,11 +118,8 @@ func whyStillStopping(p subject.Pod) *finding.Finding {
 		}
 	}
 	found.Add("the pod has %s of its terminationGracePeriodSeconds left", words.Duration(left))
-	if taken < subject.LongPull {
-		return found
+	if taken >= subject.LongPull {
+		found.Fixes = showShutdown(p)
 	}
-	found.Fixes = fix.Look(p.Namespace, "logs %s --all-containers --tail=20", p.Name).With("may show what the pod waits for").
-		Then(fix.Change(p.Namespace, "delete pod %s --grace-period=1", p.Name).
-			With("this kills the containers before they have shut down, so they may lose data"))
 	return found
 }

@@ -25,6 +25,7 @@ var placeholder = regexp.MustCompile(`\{([a-zA-Z]*) ?([\d|]*)\}`)
 //	{1|2}        the same for the first of these groups that has matched anything
 //	{quote 1}    a colon, and that text in quotes
 //	{brief 1}    the same for its innermost cause: see words.Brief
+//	{source 1}   "the image", or "volume data" if that path is in a volume
 //	{node}       "node n1". A long name moves to the next sentence.
 //	{nodeName}   "n1"
 //	{pod}        the name of the pod
@@ -57,6 +58,11 @@ func (p Pod) fill(text string, match []string) string {
 			return words.Saying(matched)
 		case "brief":
 			return words.SayingBrief(matched)
+		case "source":
+			if mount := p.MountIn(matched); mount.Name != "" {
+				return "volume " + mount.Name
+			}
+			return "the image"
 		case "node":
 			return p.TheNode()
 		case "nodeName":

@@ -4,7 +4,8 @@
 # reason: PodTerminating
 # blames: pod/queue-0
 # first: terminating for 35m; preStop hook of container app started 35m ago
-# offer: --grace-period=1
+# offer: logs queue-0
+# never: --grace-period
 apiVersion: v1
 kind: List
 items:
