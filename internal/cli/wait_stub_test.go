@@ -119,11 +119,13 @@ func failsBetween(from, until time.Duration, message string) func(*waitStub, []s
 var waitImages = map[string]components.Behavior{
 	"":          {Ready: 8 * time.Second},
 	"slow":      {Ready: 4 * time.Minute},
+	"lonely":    {Ready: time.Hour},
 	"missing":   {Missing: true},
 	"ends":      {Run: 61 * time.Second},
 	"quick":     {Run: time.Second},
 	"crashes":   {Run: time.Second, Ready: time.Minute, ExitCodes: []int32{3}},
 	"exits":     {Run: 6 * time.Second, ExitCodes: []int32{3}},
+	"lasts":     {Run: 30 * time.Second, ExitCodes: []int32{3}},
 	"recovers":  {Run: time.Second, Ready: 8 * time.Second, ExitCodes: []int32{1}},
 	"private":   {Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull", Message: "unexpected status: 401 Unauthorized"}},
 	"invalid":   {Waiting: &corev1.ContainerStateWaiting{Reason: "InvalidImageName", Message: "couldn't parse image name"}},

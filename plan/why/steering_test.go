@@ -37,6 +37,8 @@ type steeredUpdate struct {
 	losesNode bool
 	// isNoisy says that a Warning repeats, and that programs keep annotating the pods and the nodes.
 	isNoisy bool
+	// leaderChanged is how long ago steering has recorded the event LeaderUnclear, if it has.
+	leaderChanged time.Duration
 
 	says string // a regular expression
 }
@@ -68,6 +70,16 @@ func TestSteeredStatefulSet(t *testing.T) {
 		},
 		"noise is no step": {release: "web:2", idle: time.Hour, isNoisy: true, says: "^Stuck.*may not be running"},
 		"a dead node":      {release: "web:2", losesNode: true, idle: 4 * time.Minute, says: "^Stuck: node"},
+		"the leader is unclear": {
+			release: "web:2", idle: time.Hour, leaderChanged: 20 * time.Second,
+			says: "^On its way: the leader may have changed.* 40s.*now matches pod web-1",
+		},
+		"the leader has just become clear": {
+			release: "web:2", idle: time.Hour, leaderChanged: 70 * time.Second, says: "^On its way.*should replace pod",
+		},
+		"the leader was unclear long ago": {
+			release: "web:2", idle: time.Hour, leaderChanged: 30 * time.Minute, says: "^Stuck.*may not be running",
+		},
 		"a budget does not stop a deletion": {
 			release: "web:2", idle: time.Hour, others: []plan.Object{budget}, says: "^Stuck.*may not be running",
 		},
@@ -123,6 +135,14 @@ func (c steeredUpdate) check(t *testing.T, kind string) {
 		must(nil, w.SetNodeSilent(oldest.Spec.NodeName, true))
 	}
 	w.Advance(c.idle)
+	if workload := w.workload(); c.leaderChanged > 0 {
+		must(w.Create(&corev1.Event{
+			ObjectMeta:     metav1.ObjectMeta{Namespace: workload.GetNamespace(), Name: "leader"},
+			InvolvedObject: corev1.ObjectReference{Kind: kind, Name: workload.GetName(), UID: workload.GetUID()},
+			Reason:         "LeaderUnclear", Message: `updateLast "role=leader" now matches pod web-1`,
+			LastTimestamp: metav1.NewTime(w.Now().Add(-c.leaderChanged)),
+		}))
+	}
 	cluster := w.snapshot()
 	if c.isNoisy {
 		cluster = withNoise(cluster, w.workload())

@@ -110,7 +110,7 @@ func (t *Timer) End(cluster *snapshot.Cluster, answer why.Answer, atLeast time.D
 	t.Start = cluster.Now() // another cause must have begun after this look
 	r := ruleFor(answer.Reason)
 	end = t.firstSeen[answer.Reason].Add(max(r.period, atLeast))
-	for _, extension := range r.extensions {
+	for _, extension := range append([]extension{steeringHasTimer}, r.extensions...) {
 		if because = extension(s); because != "" {
 			t.isExtended = true
 			if cluster.Now().Before(end) { // the extension does not matter yet

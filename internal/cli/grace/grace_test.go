@@ -6,8 +6,10 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/reasons"
@@ -143,6 +145,50 @@ func TestExtensionsEnd(t *testing.T) {
 		if !strings.Contains(at(time.Minute), want) || at(time.Hour) != "" {
 			t.Errorf("%s: got %q after a minute, and %q after an hour", want, at(time.Minute), at(time.Hour))
 		}
+	}
+}
+
+func TestControllerRetries(t *testing.T) {
+	job := &batchv1.Job{ObjectMeta: web.ObjectMeta}
+	pod := func(name string, policy corev1.RestartPolicy, phase corev1.PodPhase, sidecarRestarts int32) plan.Object {
+		pod := podWith(corev1.ContainerStatus{})
+		pod.Name, pod.UID, pod.OwnerReferences[0].Kind = name, types.UID(name), "Job"
+		pod.Spec.RestartPolicy, pod.Status.Phase = policy, phase
+		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: "proxy", RestartCount: sidecarRestarts}}
+		return pod
+	}
+	failed, hangs := pod("a", "Never", "Failed", 0), pod("b", "Never", "Pending", 3)
+	for name, c := range map[string]struct {
+		pods    []plan.Object
+		retries bool
+	}{
+		"a pod has failed":                 {pods: []plan.Object{failed, pod("b", "Never", "Pending", 0)}, retries: true},
+		"restarts count with OnFailure":    {pods: []plan.Object{pod("b", "OnFailure", "Pending", 3)}, retries: true},
+		"a sidecar never starts":           {pods: []plan.Object{hangs}},
+		"it never starts after a failure":  {pods: []plan.Object{failed, hangs}},
+		"it restarts beside a running pod": {pods: []plan.Object{pod("b", "Never", "Running", 3)}},
+	} {
+		s := newScene(snapshot.New(start, append(c.pods, job)...), why.Answer{Workload: plan.RefTo(job)})
+		if because := controllerRetries(s); (because != "") != c.retries {
+			t.Errorf("%s: got %q", name, because)
+		}
+	}
+}
+
+// Even a short period lasts while the leader is unclear, and no longer.
+func TestLeaderUnclear(t *testing.T) {
+	sts := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db", UID: "db"}}
+	event := &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: "shop", Name: "db.1"},
+		InvolvedObject: corev1.ObjectReference{Kind: "StatefulSet", Name: sts.Name, UID: sts.UID},
+		Reason:         "LeaderUnclear", LastTimestamp: after(0),
+	}
+	timer, answer := Timer{Start: start}, why.Answer{Workload: plan.RefTo(sts), Reason: reasons.ImageNotFound}
+	timer.End(clusterAt(0, sts), answer, 0)
+	_, during := timer.End(clusterAt(50*time.Second, sts, event), answer, 0)
+	_, later := timer.End(clusterAt(61*time.Second, sts, event), answer, 0)
+	if !strings.Contains(during, "leader") || later != "" {
+		t.Errorf("got %q, and then %q", during, later)
 	}
 }
 
