@@ -1,0 +1,91 @@
+package wrappertest
+
+import (
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/internal/plannertest/violation"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// This file tests the tests. Do not copy it.
+
+func TestMain(m *testing.M) { plannertest.Main(m) }
+
+func TestPure(t *testing.T) { plantest.CheckPure(t, ".") }
+
+type wrapper = func(workloads.Kind) workloads.Kind
+
+func switchedOff(kind workloads.Kind) workloads.Kind { return kind }
+
+// withBug returns a wrapper that does something else to what it shows to the planner.
+func withBug(correct wrapper, bug plannertest.Bug) wrapper {
+	return func(kind workloads.Kind) workloads.Kind {
+		planner := kind.Plan
+		kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+			return bug(planner, workload, observed)
+		}
+		return correct(kind)
+	}
+}
+
+// Wrap alone accepts each of these bugs. So the rule of the example has to find it.
+func TestMutantsOfIntent(t *testing.T) {
+	limitIsThree := plannertest.Misreading(func(rs *appsv1.ReplicaSet) { rs.Spec.Replicas = new(int32(3)) })
+	busiestFirst := plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+		pod.Annotations[corev1.PodDeletionCost] = "-" + pod.Annotations[sessions]
+	})
+	keepsGeneration := plannertest.Misreading(func(ds *appsv1.DaemonSet) {
+		ds.Annotations[appsv1.DeprecatedTemplateGeneration] = "1"
+	})
+	neverResumes := plannertest.Misreading(func(d *appsv1.Deployment) { d.Spec.Paused = true })
+	beginsLate := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		workload.(*appsv1.Deployment).Spec.Paused = observed.Now.Hour() >= 23 || observed.Now.Hour() < 6
+		return planner(workload, observed)
+	}
+	onlyWakes := plannertest.Misreading(func(d *appsv1.Deployment) { d.Spec.Paused = false })
+
+	for name, test := range map[string]struct {
+		scope plantest.Scope
+		want  string
+	}{
+		"no limit":                        {limitScope(switchedOff), "more than two pods"},
+		"the limit is three":              {limitScope(withBug(atMostTwo, limitIsThree)), "more than two pods"},
+		"sessions are ignored":            {idlestScope(switchedOff), "a busy pod is deleted"},
+		"the busiest pod goes first":      {idlestScope(withBug(idlestFirst, busiestFirst)), "a busy pod is deleted"},
+		"the ConfigMap is ignored":        {configScope(switchedOff), "old configuration"},
+		"the template generation is kept": {configScope(withBug(followConfig, keepsGeneration)), "guarantee"},
+		"no pause":                        {nightScope(withBug(pauseAtNight, onlyWakes)), "begins at night"},
+		"the night begins an hour late":   {nightScope(withBug(pauseAtNight, beginsLate)), "begins at night"},
+		"the night never ends":            {nightScope(withBug(pauseAtNight, neverResumes)), "the goal is not reached"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for seed := range 500 {
+				if err := violation.Catch(plantest.Histories(test.scope).Check).Example(seed); err != nil {
+					if !strings.Contains(err.Error(), test.want) {
+						t.Errorf("got %v, want %q", err, test.want)
+					}
+					t.Log("found in history", seed)
+					return
+				}
+			}
+			t.Error("no history fails")
+		})
+	}
+}
+
+// Without its wrapper, nothing wakes the planner at dusk. So only drawn snapshots are at night.
+func TestMutantWithoutNight(t *testing.T) {
+	for _, rule := range plantest.Rules(nightScope(switchedOff).Subject) {
+		if rule.Name == "every subset is safe" && plannertest.Finds(rule, 100) {
+			return
+		}
+	}
+	t.Error("no rule fails")
+}
