@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -38,6 +39,7 @@ func TestAppFaults(t *testing.T) {
 		s.Edits = []client.Object{app("web:2")}
 		s.MinReady(3, client.MatchingLabels{"app": "web"}) // optional checks
 		s.Final = isReady
+		s.Budget = 8 * time.Minute // go test stops after 10 minutes
 	})
 }
 
