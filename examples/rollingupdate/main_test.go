@@ -1,0 +1,33 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestRun(t *testing.T) {
+	const want = `A user applies a Deployment with 2 replicas of web:2.
+    create ReplicaSet default/NAME
+    create Pod default/NAME
+    wait: 0 of 2 new pods are available: pod NAME is not ready yet
+Pod NAME becomes ready.
+    update ReplicaSet default/NAME: spec.replicas 2 -> 1
+    delete Pod default/NAME: 2 pods exist, 1 are desired
+    update ReplicaSet default/NAME: spec.replicas 1 -> 2
+    create Pod default/NAME
+    wait: 1 of 2 new pods are available: pod NAME is not ready yet
+Pod NAME becomes ready.
+    update ReplicaSet default/NAME: spec.replicas 1 -> 0
+    delete Pod default/NAME: 1 pods exist, 0 are desired
+The rollout is done.
+`
+	var out strings.Builder
+	if err := run(&out); err != nil {
+		t.Fatal(err)
+	}
+	names := regexp.MustCompile(`web(-\w+)+`) // they depend on the version of k8s.io/api
+	if got := names.ReplaceAllString(out.String(), "NAME"); !strings.HasSuffix(got, want) {
+		t.Errorf("the program prints\n%s", got)
+	}
+}
