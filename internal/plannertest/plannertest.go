@@ -6,11 +6,27 @@
 //	states_test.go        the scopes of the model checker
 //	mutants_test.go       planners with one bug, and the rule that must find each
 //
-// The properties themselves are the strict Subjects of package plantest. A new planner adds its
-// Subject to [Subjects], and copies these four files from package replicaset.
+// The properties themselves are the strict Subjects of package plantest.
 //
 //	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
 //	go test ./rollout -run 'States$' -states 300000                   # all states
+//
+// # Add a guarantee
+//
+// Write the bound in plan/plantest/KIND_guarantees.go, and name its error with guarantee("Name",
+// err). Users run these checks on their wrappers, so put a new demand behind plantest.Strict, or
+// into the tests of the planner. The check must not call the code under test. Then add
+// TestGuaranteeName to the planner's guarantees_test.go. It passes the name and a mutant to a
+// [Runner].
+//
+// The comment of that test states the guarantee in one sentence. Each exception is a paragraph that
+// begins with its class, such as "Limit:". docs/guarantees-reference.md explains the classes, and
+// "go test ./internal/repository -update" copies the comments into that page. Fix a defect if you
+// can. Otherwise add its title to docs/guarantees.md, with what the user should do.
+//
+// A property of all kinds is a function in plan/plantest/rules.go. The generators are in
+// KIND_draw.go there. Add the edge values of a new field to edges_draw.go and to
+// TestEdgeValuesOccur.
 package plannertest
 
 import (

@@ -3,6 +3,10 @@
 // Giving up too early is worse than giving up late: it fails a pipeline whose rollout then
 // succeeds. So a grace period is short only for causes that a person must fix. The other periods
 // follow the timers of Kubernetes, and a recovery that has begun extends them.
+//
+// The periods are a table in grace.go, and the extensions are in extensions.go. When you change
+// one, add a case to internal/cli/wait_test.go, which runs on virtual time, and run "go test
+// ./internal/reasons -update".
 package grace
 
 import (

@@ -1,4 +1,7 @@
 // Package manifest reads manifests as kubectl does: YAML documents, JSON, or a mix of both.
+//
+// surroundings.go removes the text around the objects, and mistakes.go names what cannot be read.
+// "go test ./internal/cli -fuzz DamagedDump" damages a dump, and runs why and preview on it.
 package manifest
 
 import (

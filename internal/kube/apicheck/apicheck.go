@@ -4,6 +4,8 @@
 // Most rules are rows of tables, by Go type and field. A type has the same rules wherever it
 // occurs, so a probe gets the same checks in a pod, a CronJob and a sidecar. The planners check the
 // fields that only one workload kind has, such as the strategy.
+//
+// After you add a row, make the generators in internal/conformance/rules set its field at random.
 package apicheck
 
 import (

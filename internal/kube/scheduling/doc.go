@@ -14,5 +14,6 @@
 // object as missing only if the list of its kind is complete.
 //
 // To add a rule of the scheduler, write a function that returns a filter, and add it to the table
-// in fit.go.
+// in fit.go. Make the generators in internal/conformance/rules set the new field at random, so that
+// the tests compare the rule with Kubernetes.
 package scheduling

@@ -4,6 +4,10 @@
 //
 // So that the model does not share a bug with the code under test, it uses no code of the planners
 // or of the simulated cluster. A test compares it with the recordings of real kubelets.
+//
+// To teach the model a new status, record it on a real kubelet, in internal/recordings. That test
+// then fails until a pod of the model can have the status. Add a release or a fault here, and use
+// it in steer_histories_test.go of both planners.
 package steertest
 
 import (
