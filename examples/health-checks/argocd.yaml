@@ -6,6 +6,15 @@
 # A check replaces the built-in one for all objects of its kind, so it also covers the workloads
 # that are not steered. A status does not show that an update has stopped. So a bad release stays
 # Progressing, and does not become Degraded.
+#
+# The check can block a rollback. If the application has a PostSync hook, or a later sync wave than
+# the workload, its sync waits until the workload is Healthy. A stopped or paused update never is.
+# Auto-sync starts no second sync, so it skips the revert, and the commit that ends the pause. Run
+# "argocd app terminate-op APP" then. To end each sync after 15 minutes, set
+# controller.sync.timeout.seconds: "900" in the ConfigMap argocd-cmd-params-cm, and restart the
+# application controller. That needs Argo CD 2.14, and applies to all applications.
+#
+# A test runs the scripts with gopher-lua. No test runs Argo CD: this comment follows its source.
 data:
   resource.customizations.health.apps_StatefulSet: |
     local status, strategy, desired = obj.status or {}, obj.spec.updateStrategy, obj.spec.replicas
