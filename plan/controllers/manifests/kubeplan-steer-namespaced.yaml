@@ -6,7 +6,8 @@
 # No other installation may steer the same namespace.
 #
 # To steer a further namespace, add it to --namespaces. Create the Role and the RoleBinding
-# kubeplan-steer there, too, and give the subject the namespace of the ServiceAccount.
+# kubeplan-steer there, too, and give the subject the namespace of the ServiceAccount. If that
+# namespace is deleted, the program logs it, and keeps steering the others.
 #
 # To steer DaemonSets, the program also has to read nodes, which no Role can grant:
 #
@@ -43,7 +44,10 @@ spec:
         env: [{name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
         ports: [{name: metrics, containerPort: 8080}]
         livenessProbe: {httpGet: {path: /healthz, port: 8081}}
-        resources: {requests: {cpu: 10m, memory: 64Mi}}
+        resources:
+          requests: {cpu: 10m, memory: 64Mi}
+          # A ResourceQuota on limits refuses a pod without them. docs/limits.md has the memory for each pod.
+          limits: {cpu: 500m, memory: 512Mi}
         securityContext:
           runAsNonRoot: true
           readOnlyRootFilesystem: true
