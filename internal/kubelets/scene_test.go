@@ -49,6 +49,7 @@ type scene struct {
 	nodes       []*cluster.Node
 	kind        string
 	brokenAfter time.Duration
+	settings    string // further fields of the annotation, from the next release on
 	namespace   string
 	folder      string // the pods see it as /shared
 
@@ -99,7 +100,7 @@ func (s *scene) release(r release) {
 func (s *scene) manifest(workload string) string {
 	annotations, strategy := "{}", "RollingUpdate"
 	if workload == steered {
-		annotations, strategy = fmt.Sprintf(`{kubeplan.io/steer: "{brokenAfter: %v}"}`, s.brokenAfter), "OnDelete"
+		annotations, strategy = fmt.Sprintf(`{kubeplan.io/steer: "{brokenAfter: %v, %s}"}`, s.brokenAfter, s.settings), "OnDelete"
 	}
 	var nodes []string
 	for _, node := range s.nodes {
@@ -218,6 +219,35 @@ func (s *scene) losePod(ordinal int) {
 		s.cluster.Kubectl(s.t, "", "delete", "pod", "--namespace", s.namespace, "--wait=false", fmt.Sprint(workload, "-", ordinal))
 	}
 	s.until("have restarted", 2, func(workload string) int { return len(s.podsOf(workload, s.current, hasRestarted)) })
+}
+
+// untilEvent waits for an event about the steered workload, and returns when it first came.
+func (s *scene) untilEvent(reason, phrase string) (first time.Time) {
+	options := metav1.ListOptions{FieldSelector: "involvedObject.name=" + steered + ",reason=" + reason}
+	cluster.Eventually(s.t, fmt.Sprintf("an event %s says %q", reason, phrase), func() error {
+		events := must(s.cluster.Client.CoreV1().Events(s.namespace).List(s.t.Context(), options)).Items
+		for _, event := range events {
+			if strings.Contains(event.Message, phrase) {
+				first = event.FirstTimestamp.Time
+				return nil
+			}
+		}
+		return fmt.Errorf("the events are %s", quote(events))
+	})
+	return first
+}
+
+// setRoles labels the steered pods of these ordinals, all at the same time.
+func (s *scene) setRoles(roles map[int]string) {
+	pods := s.cluster.Client.CoreV1().Pods(s.namespace)
+	var all sync.WaitGroup
+	for ordinal, role := range roles {
+		patch := fmt.Appendf(nil, `{"metadata": {"labels": {"role": %q}}}`, role)
+		all.Go(func() {
+			must(pods.Patch(s.t.Context(), fmt.Sprint(steered, "-", ordinal), types.MergePatchType, patch, metav1.PatchOptions{}))
+		})
+	}
+	all.Wait()
 }
 
 func (s *scene) nodesWithOriginalPods() []*cluster.Node {

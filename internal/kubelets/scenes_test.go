@@ -17,12 +17,14 @@ const server = "httpd -f -p 80 -h /shared"
 
 var (
 	working        = release{name: "working", script: server}
+	workingToo     = release{name: "working-too", script: server}
 	crashing       = release{name: "crashing", script: "exit 1"}
 	crashingFix    = release{name: "crashing-fix", script: "exit 2"}
 	missingCommand = release{name: "missing-command", command: "/no-such-command"}
 	inItsHook      = release{name: "in-its-hook", script: "touch /shared/$WORKLOAD/$HOSTNAME; " + server, hook: "sleep 240"}
 	needsQuorum    = release{name: "needs-quorum", script: `touch /shared/$WORKLOAD/$HOSTNAME
 		until [ "$(ls /shared/$WORKLOAD | wc -l)" -ge 2 ]; do sleep 1; done; ` + server}
+	crashesLast    = release{name: "crashes-last", script: `[ $HOSTNAME != $WORKLOAD-0 ] && ` + server}
 	worksOnOneNode = release{name: "works-on-one-node", script: `[ -n "$(ls /shared/$WORKLOAD)" ] || touch /shared/$WORKLOAD/$NODE
 		[ -e /shared/$WORKLOAD/$NODE ] && ` + server}
 )
@@ -96,6 +98,34 @@ func TestScenes(t *testing.T) {
 			s.untilReplaced(3)
 			s.checkCost()
 			s.recoverWith(working)
+		},
+		"last-pod": func(t *testing.T) {
+			s := newScene(t, c, shared, statefulSet, time.Second, working)
+			s.untilAllAreReady()
+			s.release(crashesLast)
+			s.untilReplaced(replicas)
+			replaced := time.Now()
+			time.Sleep(9 * time.Minute) // no deadline is shorter than ten minutes
+			asked := s.untilEvent("ManualActionRequired", "has made no progress")
+			t.Logf("steered: a person is asked %v after the last pod was replaced", asked.Sub(replaced).Round(time.Second))
+		},
+		"leader-moves": func(t *testing.T) {
+			s := newScene(t, c, shared, statefulSet, never, working)
+			s.untilAllAreReady()
+			s.setRoles(map[int]string{0: "leader"})
+			s.settings = "updateLast: role=leader, paused: true"
+			s.release(workingToo)
+			s.untilEvent("Paused", "") // so steering has seen the first leader
+			moved := time.Now()
+			s.setRoles(map[int]string{0: "follower", 2: "leader"})
+			s.settings = "updateLast: role=leader"
+			s.recoverWith(workingToo)
+			first, leader := s.untilEvent("SteeredDelete", "steered-1"), s.untilEvent("SteeredDelete", "steered-2")
+			waited := first.Sub(moved.Truncate(time.Second)) // the time of an event has whole seconds
+			t.Logf("steered: the first pod is deleted %v after the label has moved", waited)
+			if waited < time.Minute || leader.Before(s.untilEvent("SteeredDelete", "steered-0")) {
+				t.Error("steering has to wait for a minute, and to replace the new leader last")
+			}
 		},
 		"daemonset-reboot": func(t *testing.T) {
 			s := newScene(t, c, c.AddNodes(t, 3), daemonSet, short, working)
