@@ -3,7 +3,7 @@
 //
 //   - TestApps runs the end-to-end tests of Kubernetes' SIG Apps against kubeplan-controllers.
 //   - TestScenes plays bad releases and repairs with steering, beside RollingUpdate.
-//   - TestPostgreSQL follows docs/steering.md with a real database.
+//   - TestPostgreSQL steers the real database of examples/postgresql.
 //   - TestRecord plays the scenes of internal/recordings. With -update, it saves them.
 //
 // The package cluster starts their clusters, and the script setup prepares its programs.

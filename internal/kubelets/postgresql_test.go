@@ -19,13 +19,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/yaml"
 
 	"github.com/kubeplan/kubeplan/internal/kubelets/cluster"
 )
 
-// PostgreSQL runs under Patroni as docs/steering.md says, while a client writes. The test judges the
-// steered database, and prints the figures of one with RollingUpdate beside it.
+// PostgreSQL runs under Patroni from the file in examples/postgresql, while a client writes. The test
+// judges the steered database, and prints the figures of one with RollingUpdate beside it.
 func TestPostgreSQL(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t)
@@ -43,11 +42,14 @@ func TestPostgreSQL(t *testing.T) {
 		db.goodRelease()
 		db.badRelease()
 		db.leaderDies()
+		if db.namespace == steered {
+			db.formerLeaderCannotRejoin()
+		}
 	}
 	together(t, map[string]func(*testing.T){steered: play, rolling: play})
 }
 
-// A database is the StatefulSet of testdata/postgresql.yaml, on three nodes of its own.
+// A database is the StatefulSet of the example, on three nodes of its own.
 type database struct {
 	t         *testing.T
 	cluster   *cluster.Cluster
@@ -71,44 +73,49 @@ func newDatabase(t *testing.T, c *cluster.Cluster) *database {
 		db.kubectl("taint", "node", node.Name, "database:NoExecute")
 	}
 	follow(t, must(c.Client.CoreV1().Pods(db.namespace).Watch(t.Context(), metav1.ListOptions{LabelSelector: "app=pg"})), db.observe)
-	steering := snippetOfManual(t, "metadata")
-	c.Kubectl(t, fill(string(must(os.ReadFile("testdata/postgresql.yaml"))), map[string]string{
-		"namespace":       db.namespace,
-		"programs":        db.programs,
-		"data":            c.SharedFolder(t, db.namespace),
-		"readinessProbe":  quote(snippetOfManual(t, "readinessProbe")["readinessProbe"]),
-		"minReadySeconds": quote(steering["spec"].(map[string]any)["minReadySeconds"]),
-	}), "apply", "--namespace", db.namespace, "--filename=-")
+	db.addVolumes()
+	db.kubectl("create", "secret", "generic", "pg", "--from-literal=superuser=1st", "--from-literal=replication=2nd", "--from-literal=api=3rd")
+	example := db.kubectl("kustomize", "--load-restrictor=LoadRestrictionsNone", must(filepath.Abs("testdata/postgresql")))
+	db.apply(fill(example, map[string]string{"namespace": db.namespace, "programs": db.programs}))
 
 	if db.namespace == steered {
 		manifest := must(os.ReadFile(*checkout + "/plan/controllers/manifests/kubeplan-steer-namespaced.yaml"))
 		if regexp.MustCompile(`(?m)^kind: ClusterRole`).Match(manifest) {
 			t.Error("the manifest needs more than Roles")
 		}
-		c.Kubectl(t, string(manifest), "apply", "--namespace", db.namespace, "--filename=-")
-		db.kubectl("patch", "sts", "pg", "--patch", `{"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}}`)
-		db.kubectl("patch", "sts", "pg", "--patch", quote(steering))
+		db.apply(string(manifest))
 		db.kubectl("rollout", "status", "deployment/kubeplan-steer", "--timeout", cluster.Timeout.String())
+	} else { // no program steers this namespace
+		db.kubectl("patch", "sts", "pg", "--patch", "spec: {updateStrategy: {type: RollingUpdate}}")
 	}
 	db.untilUpdated()
 	return db
 }
 
-// snippetOfManual returns the YAML in docs/steering.md that first has this key at its top.
-func snippetOfManual(t *testing.T, key string) map[string]any {
-	manual := must(os.ReadFile("../../docs/steering.md"))
-	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(manual, -1) {
-		var snippet map[string]any
-		if yaml.Unmarshal(block[1], &snippet) == nil && snippet[key] != nil {
-			return snippet
-		}
+// addVolumes gives each claim a folder that all nodes see, as they would a network disk.
+func (db *database) addVolumes() {
+	for ordinal := range replicas {
+		claim := fmt.Sprint("data-pg-", ordinal)
+		db.apply(fill(`
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: <namespace>-<claim>}
+spec:
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 1Ti}
+  claimRef: {namespace: <namespace>, name: <claim>}
+  hostPath: {path: <folder>}
+`, map[string]string{"namespace": db.namespace, "claim": claim, "folder": db.cluster.SharedFolder(db.t, db.namespace+"/"+claim)}))
 	}
-	t.Fatalf("docs/steering.md has no YAML with %s", key)
-	return nil
+}
+
+func (db *database) apply(manifest string) {
+	db.t.Helper()
+	db.cluster.Kubectl(db.t, manifest, "apply", "--namespace", db.namespace, "--filename=-")
 }
 
 func (db *database) goodRelease() {
-	db.switchOver("pg-2") // the first leader is pg-0, which each strategy would replace last
+	db.switchOver("pg-2") // RollingUpdate replaces this pod first
 	before := db.failovers()
 	db.release("VERSION=2")
 	db.untilUpdated()
@@ -154,7 +161,7 @@ func (db *database) leaderDies() {
 	})
 
 	leader := db.leaders()[0]
-	node := db.nodes[slices.IndexFunc(db.nodes, func(node *cluster.Node) bool { return node.Name == leader.Spec.NodeName })]
+	node := db.nodeOf(leader)
 	// No controller knows of the fault before Patroni does. So the pause keeps the next deletion for
 	// the time in which Patroni has noticed the fault, and Kubernetes has not.
 	resume := db.pause()
@@ -181,12 +188,41 @@ func (db *database) leaderDies() {
 	db.demand(db.lostWrites() == lost, "the return of the old leader must lose no write")
 }
 
+// formerLeaderCannotRejoin crashes the leader, and lets pg_rewind fail when that pod returns. Without
+// the settings of the example, the pod becomes ready although it replicates nothing.
+func (db *database) formerLeaderCannotRejoin() {
+	const file = "/data/postgresql/pg_ident.conf"
+	former := db.leaders()[0]
+	db.kubectl("exec", former.Name, "--", "chmod", "400", file) // pg_rewind fails if it cannot write a file
+	db.nodeOf(former).CutPower(db.t)
+	db.dead = former.Name
+	db.query("create table after_the_crash ()")
+	db.nodeOf(former).Boot(db.t)
+	cluster.Eventually(db.t, "the former leader has restarted, and is ready", func() error {
+		pod := must(db.cluster.Client.CoreV1().Pods(db.namespace).Get(db.t.Context(), former.Name, metav1.GetOptions{}))
+		if pod.Status.ContainerStatuses[0].ContainerID == former.Status.ContainerStatuses[0].ContainerID || !isPodReady(pod) {
+			return fmt.Errorf("its status is %s", quote(pod.Status))
+		}
+		return nil
+	})
+	db.dead = ""
+
+	hasTable := db.queryPod(former.Name, "select to_regclass('after_the_crash') is not null") == "t"
+	hasNewCopy := db.kubectl("exec", former.Name, "--", "stat", "--format=%a", file) != "400"
+	db.t.Logf("the former leader %s is ready. It has a new copy: %v, and the later data: %v", former.Name, hasNewCopy, hasTable)
+	db.demand(hasNewCopy && hasTable, "a former leader that cannot rewind must be ready only with a new copy")
+}
+
+func (db *database) nodeOf(pod corev1.Pod) *cluster.Node {
+	return db.nodes[slices.IndexFunc(db.nodes, func(node *cluster.Node) bool { return node.Name == pod.Spec.NodeName })]
+}
+
 func (db *database) switchOver(candidate string) {
 	old := db.untilLeaderIsNot("")
 	if old == candidate {
 		return
 	}
-	db.kubectl("exec", old, "--", "patronictl", "-c", "/tmp/patroni.yaml", "switchover", "--candidate", candidate, "--force")
+	db.kubectl("exec", old, "--", "patronictl", "-c", "/tmp/config", "switchover", "--candidate", candidate, "--force")
 	db.untilLeaderIsNot(old)
 	time.Sleep(10 * time.Second) // until the probes have seen the old leader restart
 	db.untilUpdated()
@@ -281,8 +317,11 @@ func (db *database) untilLeaderIsNot(old string) (leader string) {
 }
 
 func (db *database) query(sql string) string {
-	leader := db.untilLeaderIsNot(db.dead)
-	return db.kubectl("exec", leader, "--", db.programs+"/psql", "--host=/tmp", "--no-align", "--tuples-only", "--command", sql)
+	return db.queryPod(db.untilLeaderIsNot(db.dead), sql)
+}
+
+func (db *database) queryPod(pod, sql string) string {
+	return db.kubectl("exec", pod, "--", db.programs+"/psql", "--host=/tmp", "--no-align", "--tuples-only", "--command", sql)
 }
 
 // failovers reads the timeline, which PostgreSQL raises with each promotion.
