@@ -4,6 +4,7 @@ ours: The annotation counts as revision 0. The new ReplicaSet gets the next numb
 why: The history has a clear order only if all revisions are numbers.
 explains:
   '[-+] Deployment \S+ status.conditions\[Progressing\].last(Transition|Update)Time: .*|[-+] (Deployment|ReplicaSet) \S+ metadata.annotations.deployment.kubernetes.io/revision.*|[-+] delete ReplicaSet .*': ['ReplicaSet \S+ metadata.annotations.deployment.kubernetes.io/revision: \D.*']
+  '[+] event Warning ReplicaSetCreateError: .*': ['ReplicaSet \S+ metadata.annotations.deployment.kubernetes.io/revision: \D.*', 'ReplicaSet \S+ metadata.deletionTimestamp: .*', 'delete ReplicaSet .*']
 difference: |
   + Deployment web metadata.annotations.deployment.kubernetes.io/revision: 1
   - Deployment web metadata.annotations.deployment.kubernetes.io/revision: x
