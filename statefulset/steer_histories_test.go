@@ -345,7 +345,7 @@ func (w *history) create(i int, template int8) {
 // changes.
 func (w *history) syncPod(i int) time.Time {
 	pod, truth := &w.live[i], &w.state.pods[i]
-	if truth.phase == isWorking {
+	if truth.phase == isWorking && truth.template <= fixedTemplate { // other pods are only before a crash
 		pod.workedUntil = w.now
 	}
 	if !pod.nodeReturnsAt.After(w.now) {
