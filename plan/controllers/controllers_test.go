@@ -35,9 +35,6 @@ func TestMain(m *testing.M) {
 	time.Local = time.FixedZone("here", 5*3600+45*60) // see TestZone
 	ctrl.SetLogger(textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(os.Stdout))))
 	flag.Parse()
-	if err := os.Setenv("KUBEPLAN_TEST_LEADER_WAIT", "1s"); err != nil { // also for the programs that the tests start
-		panic(err)
-	}
 	// Each test has an API server of its own, and waits for it most of the time.
 	if err := flag.Set("test.parallel", "4"); err != nil {
 		panic(err)
