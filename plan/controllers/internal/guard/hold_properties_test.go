@@ -18,8 +18,8 @@ import (
 
 var histories = flag.Uint64("histories", 8, "how many random histories of a hold each strategy gets")
 
-// A hold replaces no running pod, each lost pod returns, and scaling up works. The hold begins in the
-// middle of a rollout, because only then does the stored template alone still replace pods.
+// A hold replaces no running pod, each lost pod returns, and scaling up works. The hold begins in
+// the middle of a rollout, because only then does the stored template alone still replace pods.
 func TestHoldInHistories(t *testing.T) {
 	surge := inSpec(`"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 2, "maxUnavailable": 0}}`)
 	noSurge := inSpec(`"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 2}}`)
@@ -35,9 +35,9 @@ func TestHoldInHistories(t *testing.T) {
 		for i, first := range strategies {
 			for seed := range *histories {
 				onCluster(t, fmt.Sprintf("%s/strategy %d/seed %d", kind, i, seed), kind, func(c *cluster) {
-					h := &history{cluster: c, Rand: rand.New(rand.NewPCG(seed, uint64(i))), strategies: strategies}
+					h := &history{cluster: c, Rand: rand.New(rand.NewPCG(seed, uint64(i)))}
 					h.beginRollout(first)
-					h.beginHold()
+					h.beginHold(strategies[int(seed)%len(strategies)])
 					for range 8 {
 						h.randomEvent()
 						h.planAndCheck()
@@ -53,8 +53,7 @@ func TestHoldInHistories(t *testing.T) {
 type history struct {
 	*cluster
 	*rand.Rand
-	strategies edits
-	isOrdered  bool // a pod that is not ready keeps the next ones from being created
+	isOrdered bool // a pod that is not ready keeps the next ones from being created
 }
 
 func pick[T any](h *history, values ...T) T { return values[h.IntN(len(values))] }
@@ -88,16 +87,11 @@ func (h *history) beginRollout(strategy func(plan.Object)) {
 	}
 }
 
-// beginHold makes one of the mistakes that hold an update, maybe with another strategy.
-func (h *history) beginHold() {
+// beginHold makes one of the mistakes that hold an update. The same edit sets the strategy.
+func (h *history) beginHold(strategy func(plan.Object)) {
 	mistake := pick(h, "typo", "refused", "clock")
 	h.Logf("ordered: %v, mistake: %s, pods: %s", h.isOrdered, mistake, h.describePods())
-	h.edit(image(mistake))
-	if pick(h, true, false) {
-		i := h.IntN(len(h.strategies))
-		h.Log("strategy", i)
-		h.edit(h.strategies[i])
-	}
+	h.edit(strategy, image(mistake))
 	if h.isOnDelete() && mistake == "clock" { // that is no mistake
 		h.edit(image("typo"))
 	}
