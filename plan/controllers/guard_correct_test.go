@@ -439,7 +439,8 @@ func (o *operator) podsWith(prefix string) (count int) {
 	return count
 }
 
-// rollOutSecret gives a Secret one value after the other, each as soon as enough pods have the last.
+// rollOutSecret gives a Secret one value after the other, each as soon as enough pods have the
+// last.
 func (o *operator) rollOutSecret(pods int, values ...string) {
 	for _, value := range values {
 		o.setSecret("db", value)
@@ -447,8 +448,8 @@ func (o *operator) rollOutSecret(pods int, values ...string) {
 	}
 }
 
-// For three tokens, new pods do not become ready. Then a token has to reach a pod, although the next
-// one comes every five seconds.
+// For three tokens, new pods do not become ready. Then a token has to reach a pod, although the
+// next one comes every five seconds.
 func tokenAfterOutage(o *operator) {
 	o.db.Spec.Replicas = 1
 	o.followSecrets()
@@ -525,7 +526,8 @@ func slowWorkload(o *operator) {
 	}
 }
 
-// The status remembers the step of an upgrade. The next step begins when the last one is rolled out.
+// The status remembers the step of an upgrade. The next step begins when the last one is rolled
+// out.
 func upgradeInSteps(o *operator) {
 	const lastStep = "....."
 	stepOf := func(s *store) string { step, _ := s.Status["step"].(string); return step }

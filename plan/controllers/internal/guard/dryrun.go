@@ -29,8 +29,8 @@ const (
 	dryRunTimeout = 3 * time.Second
 	// retryInterval is when to ask again. No event says that a LimitRange or a role was corrected.
 	retryInterval = 10 * time.Second
-	// maxServerErrorWait is how long errors of the API server hold an update. They are common after a
-	// restart of an operator that serves a webhook. But a webhook may also fail only in dry runs.
+	// maxServerErrorWait is how long errors of the API server hold an update. They are common after
+	// a restart of an operator that serves a webhook. But a webhook may also fail only in dry runs.
 	maxServerErrorWait = 20 * time.Second
 )
 
@@ -67,7 +67,7 @@ func (r *round) dryRunTemplates(ctx context.Context, updates []call) error {
 		last.err = err
 	case wasRefused:
 		// The last answer still counts.
-	case ctx.Err() == nil && !r.hasWaited(maxServerErrorWait):
+	case ctx.Err() == nil && time.Since(r.waitingSince) < maxServerErrorWait:
 		last.err = err
 	default: // a slow webhook would not stop a built-in workload either
 		last.err = nil

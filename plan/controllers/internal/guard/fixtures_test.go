@@ -264,7 +264,8 @@ func (c *cluster) runKubelets() {
 	}
 }
 
-// nodeOf returns the node for which a DaemonSet has made a pod. All other pods run on the first node.
+// nodeOf returns the node for which a DaemonSet has made a pod. All other pods run on the first
+// node.
 func nodeOf(pod *corev1.Pod) string {
 	if pod.Spec.Affinity == nil {
 		return "node-0"

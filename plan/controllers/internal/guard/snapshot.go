@@ -10,8 +10,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// snapshotOf returns an Observed.List that reads each kind only once. The cache changes at any time,
-// and a check that read it again would judge other objects than those that the planner saw.
+// snapshotOf returns an Observed.List that reads each kind only once. The cache changes at any
+// time, and a check that read it again would judge other objects than those that the planner saw.
 //
 // The objects are sorted, because the cache returns them in the order of a map. A wrapper may put
 // that order into the template, and repetitions with one snapshot could not show it.

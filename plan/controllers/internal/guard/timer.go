@@ -22,12 +22,12 @@ var errTemplateChanges = errors.New("spec.template keeps changing, and has to la
 	"sort what comes from a map, and use no clock or random value")
 
 const (
-	// minTemplateAge is how long a new template has to last. It is the resolution of most timestamps.
+	// minTemplateAge is how long a new template has to last: the resolution of most timestamps.
 	minTemplateAge = time.Second
 
-	// Go iterates over a map with two keys in the same order 7 times out of 8, so 64 repetitions miss
-	// such a map once in 5,000 checks. Slow functions get fewer, since other resources wait for the
-	// same workers. The minimum still finds most larger maps.
+	// Go iterates over a map with two keys in the same order 7 times out of 8, so 64 repetitions
+	// miss such a map once in 5,000 checks. Slow functions get fewer, since other resources wait
+	// for the same workers. The minimum still finds most larger maps.
 	minRepetitions    = 8
 	maxRepetitions    = 64
 	maxRepetitionTime = 50 * time.Millisecond
