@@ -37,12 +37,12 @@ func TestSteerHistories(t *testing.T) { fleetHistories.CheckAll(t) }
 // since before the update counts as not replaced once it gets a taint that the template does not
 // tolerate.
 //
-// Known problem (A release that crashes late): A ready pod counts as working until its first crash,
-// so a release that crashes later can reach all pods. Set minReadySeconds.
+// Assumption: A ready pod counts as working until its first crash, so a release that crashes later
+// can reach all pods. Set minReadySeconds.
 //
-// Known problem (Nodes that disappear): A node no longer counts once it is deleted, or has no pod
-// and a taint of yours keeps the pod away. So if an autoscaler deletes the nodes that a template
-// breaks, the update continues. Try a release on some nodes first, with holdNodes.
+// Assumption: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps
+// the pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
+// Try a release on some nodes first, with holdNodes.
 func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 	steering.Check(t, "SteerMaxUnavailable", steerMutant{
 		Name: "counts only the nodes that Kubernetes desires",
@@ -101,9 +101,9 @@ func TestGuaranteeSteerNoSpread(t *testing.T) {
 // not for a revision that has a newer failing pod. Deleting the current ControllerRevision, or
 // recreating the DaemonSet after --cascade=orphan, counts as a change of the template.
 //
-// Known problem (A release that leaves a node without a pod): If a template takes its node down, so
-// that the node gets no new pod, no object shows that failed attempt. The next template can then
-// cost further pods that are not ready. Repair or delete that node before you release again.
+// Limit: If a template takes its node down, so that the node gets no new pod, no object shows that
+// failed attempt. The next template can then cost further pods that are not ready. Repair or delete
+// that node before you release again.
 func TestGuaranteeSteerBadRelease(t *testing.T) {
 	steering.Check(t, "SteerBadRelease", steerMutant{
 		Name: "takes a pod in its hook for one that has no image",
@@ -181,16 +181,15 @@ func TestGuaranteeSteerOnlyOutdated(t *testing.T) {
 // Assumption: The nodes are ready, in service, not held, and free of taints that the template does
 // not tolerate. A pod that already has the template recovers, and a terminating pod disappears.
 //
-// Definition: If the default container ends every few minutes, even with the exit code 0, the
-// template does not count as good.
+// Limit: If the default container ends every few minutes, even with the exit code 0, the template
+// does not count as good.
 //
-// Definition: As in Kubernetes, a pod counts as updated if its label pod-template-generation
+// Assumption: As in Kubernetes, a pod counts as updated if its label pod-template-generation
 // matches. A new DaemonSet starts at 1, so it may keep the pods that it adopts. Use kubectl rollout
 // restart.
 //
-// Known problem (Daemon pods that need a quorum or do not fit): If maxUnavailable new pods do not
-// fit on their nodes, or wait for a quorum, the update stops even if all old pods are broken. Raise
-// maxUnavailable then.
+// Limit: If maxUnavailable new pods do not fit on their nodes, or wait for a quorum, the update
+// stops even if all old pods are broken. Raise maxUnavailable then.
 func TestGuaranteeSteerConverges(t *testing.T) {
 	steering.Check(t, "SteerConverges", steerMutant{
 		Name: "never asks to be called again",
@@ -206,17 +205,17 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 // Definition: A pause, a hold and a node that is out of service have Waits of their own, and never
 // expire. An update ends when all pods have the new template, even if they fail.
 //
-// Definition: If pods or nodes keep failing and recovering, it can take twice brokenAfter plus ten
+// Limit: If pods or nodes keep failing and recovering, it can take twice brokenAfter plus ten
 // minutes and minReadySeconds until a person is asked.
 //
-// Known problem (A stall that only --steer notices): The planner has no clock of progress. It may
-// only wait if Kubernetes does not write the status or creates a pod again and again, if a program
-// keeps editing the DaemonSet, or if pods keep failing and recovering while a pod is missing or
-// held. It also needs metadata.managedFields. --steer asks a person at its own deadline. In an
-// operator, alert on an update that takes too long.
+// Limit: The planner has no clock of progress. It may only wait if Kubernetes does not write the
+// status or creates a pod again and again, if a program keeps editing the DaemonSet, or if pods
+// keep failing and recovering while a pod is missing or held. It also needs metadata.managedFields.
+// --steer asks a person at its own deadline. In an operator, alert on an update that takes too
+// long.
 //
-// Known problem (An adopted pod without a hash): --steer does not see an adopted pod without the
-// label controller-revision-hash. It reports that the node has no pod. Delete that pod.
+// Limit: --steer does not see an adopted pod without the label controller-revision-hash. It reports
+// that the node has no pod. Delete that pod.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
 	steering.Check(t, "SteerStallAsks", steerMutant{
 		Name: "waits for a day",

@@ -26,8 +26,8 @@ var (
 	// generatedList is a comment that names a test file, and the guarantees of that file.
 	generatedList = regexp.MustCompile(`(?s)<!-- generated from (\S+) -->\n.*?<!-- end -->`)
 	// exception begins with its class.
-	exception    = regexp.MustCompile(`^(Assumption|Definition|Test limit|Known problem \([^)]+\)): `)
-	knownProblem = regexp.MustCompile(`Known problem \(([^)]+)\)`)
+	exception    = regexp.MustCompile(`^(Definition|Assumption|Limit|Test limit|(Known problem|Loss of data) \([^)]+\)): `)
+	knownProblem = regexp.MustCompile(`(?:Known problem|Loss of data) \(([^)]+)\)`)
 )
 
 // The reference has each TestGuarantee, with the sentence and the exceptions of its comment.
@@ -58,7 +58,7 @@ func TestReferenceListsAllGuarantees(t *testing.T) {
 	}
 }
 
-// A defect must not hide in the reference, which few users read.
+// Neither a defect nor a way to lose data may hide in the reference, which few users read.
 func TestPageListsAllKnownProblems(t *testing.T) {
 	t.Chdir(root)
 	page := oneLine(read(t, guaranteesPage))
@@ -68,7 +68,7 @@ func TestPageListsAllKnownProblems(t *testing.T) {
 	}
 	for _, problem := range problems {
 		if title := "**" + problem[1] + ".**"; !strings.Contains(page, title) {
-			t.Errorf("%s lacks the known problem %s Add it, with what the user should do.", guaranteesPage, title)
+			t.Errorf("%s lacks %s Add it, with what the user should do.", guaranteesPage, title)
 		}
 	}
 }
