@@ -1,6 +1,7 @@
 package steering_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -111,6 +112,15 @@ func TestFailureOfTheLastPodAsksForAPerson(t *testing.T) {
 		p.setUnready(0)
 		p.run(time.Hour)
 		p.expect(asked)
+	})
+	withProgram(t, "an old pod is adopted after the update has ended", "onn", "{}", func(p *program) {
+		replaceFirstPod(p)
+		p.run(time.Hour - time.Second)
+		pod := p.pod(1)
+		pod.Labels[appsv1.StatefulSetRevisionLabel] = "o"
+		succeed(p.t, errors.Join(p.store.Update(p.t.Context(), pod), p.store.Delete(p.t.Context(), p.pod(2))))
+		p.run(time.Hour)
+		p.expect(asked, "1h30m30s")
 	})
 	withProgram(t, "a pod fails that the update has not replaced", "onn", "{}", func(p *program) {
 		replaceFirstPod(p)
