@@ -74,7 +74,8 @@ func newDatabase(t *testing.T, c *cluster.Cluster) *database {
 	}
 	follow(t, must(c.Client.CoreV1().Pods(db.namespace).Watch(t.Context(), metav1.ListOptions{LabelSelector: "app=pg"})), db.observe)
 	db.addVolumes()
-	db.kubectl("create", "secret", "generic", "pg", "--from-literal=superuser=1st", "--from-literal=replication=2nd", "--from-literal=api=3rd")
+	db.kubectl("create", "secret", "generic", "pg",
+		"--from-literal=superuser=1st", "--from-literal=replication=2nd", "--from-literal=api=3rd")
 	example := db.kubectl("kustomize", "--load-restrictor=LoadRestrictionsNone", must(filepath.Abs("testdata/postgresql")))
 	db.apply(fill(example, map[string]string{"namespace": db.namespace, "programs": db.programs}))
 

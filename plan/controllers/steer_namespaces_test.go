@@ -51,7 +51,8 @@ func testNamespaceIsGone(t *testing.T, c *testenv.Cluster, program string) {
 	series, err := io.ReadAll(answer.Body)
 	succeed(t, err)
 	for namespace, value := range map[string]int{"gone": 1, "default": 0} {
-		if want := fmt.Sprintf("kubeplan_steer_namespace_forbidden{namespace=%q} %d", namespace, value); !strings.Contains(string(series), want) {
+		want := fmt.Sprintf("kubeplan_steer_namespace_forbidden{namespace=%q} %d", namespace, value)
+		if !strings.Contains(string(series), want) {
 			t.Errorf("the metrics lack %s", want)
 		}
 	}

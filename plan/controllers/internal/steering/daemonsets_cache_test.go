@@ -122,8 +122,9 @@ func TestDeadlineOfADaemonSet(t *testing.T) {
 	}
 	fleet.Revisions = []*appsv1.ControllerRevision{{ObjectMeta: owned("new"), Revision: 3}, {ObjectMeta: owned("old"), Revision: 2}}
 	var (
+		hour    = int64(3600)
 		foreign = &corev1.Pod{Spec: corev1.PodSpec{NodeName: "b"}}
-		old     = &corev1.Pod{ObjectMeta: owned("old"), Spec: corev1.PodSpec{NodeName: "b", TerminationGracePeriodSeconds: new(int64(3600))}}
+		old     = &corev1.Pod{ObjectMeta: owned("old"), Spec: corev1.PodSpec{NodeName: "b", TerminationGracePeriodSeconds: &hour}}
 		unready = &corev1.Pod{ObjectMeta: owned("new"), Spec: corev1.PodSpec{NodeName: "b"}}
 		nodes   = fleet.Nodes
 		clock   progress
