@@ -196,3 +196,19 @@ func TestScopeWithoutBudgetSaysSo(t *testing.T) {
 		}
 	}
 }
+
+// A wrapper may read the status of another object, such as the ready replicas of a database.
+func TestStartAndEditsKeepAStatus(t *testing.T) {
+	db := plantest.StatefulSets(appsv1.ParallelPodManagement).Start[0].(*appsv1.StatefulSet)
+	db.Status = appsv1.StatefulSetStatus{Replicas: 2, ReadyReplicas: 2}
+	scope := plantest.Scope{Subject: plantest.ReplicaSets(), Budget: plantest.Budget{Edits: 1}}
+	scope.Start = append(scope.Start, db)
+	scope.Edits = []plantest.Edit{plantest.EditOf("# a pod fails", "web", func(db *appsv1.StatefulSet) { db.Status.ReadyReplicas = 1 })}
+	hasReady := func(replicas int32) func(plantest.Snapshot) bool {
+		return func(at plantest.Snapshot) bool {
+			return plantest.All[*appsv1.StatefulSet](at)[0].Status.ReadyReplicas == replicas
+		}
+	}
+	scope.Sometimes = map[string]func(plantest.Snapshot) bool{"two are ready": hasReady(2), "one is ready": hasReady(1)}
+	plantest.CheckStates(t, scope, 100)
+}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -32,6 +33,11 @@ var failing = map[string]struct {
 		t.Error("an earlier failure")
 		plantest.CheckHistories(t, neverDeletes())
 	}, "the goal is not reached"},
+	"an invalid Start": {func(t *testing.T) {
+		scope := plantest.Scope{Subject: plantest.ReplicaSets()}
+		scope.Start = append(scope.Start, &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "db"}})
+		plantest.CheckStates(t, scope, 10)
+	}, `Subject.Start[1]: StatefulSet.apps "db" is invalid`},
 	"a snapshot": {func(t *testing.T) {
 		subject := plantest.Strict(plantest.StatefulSets(appsv1.ParallelPodManagement))
 		noStatus := plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
