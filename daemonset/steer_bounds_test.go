@@ -18,7 +18,7 @@ func (w *fleetWorld) checkPlan(chosen []*machine) {
 	unfinished := w.count(func(m *machine) bool { return m.isReplaced && w.countsAsDown(m) })
 	newlyLost := 0
 	for _, m := range chosen {
-		if isViable(m.cached) && !w.countsAsLost(m) {
+		if isViable(m.cached, w.Now) && !w.countsAsLost(m) {
 			newlyLost++
 			lost := w.count(func(other *machine) bool { return w.countsAsLost(other) && !hasReturnedTo(m.cached.Release, other) })
 			w.require("SteerBadRelease", lost+newlyLost <= budget)
@@ -94,9 +94,10 @@ func (w *fleetWorld) countsAsDown(m *machine) bool {
 }
 
 // countsAsLost reports whether a bad release has cost the pod of a node. Nothing shows that an
-// earlier release has left a node without a pod, which is a known problem.
+// earlier release has left a node without a new pod, which is a limit.
 func (w *fleetWorld) countsAsLost(m *machine) bool {
-	return m.isLost && w.countsAsDown(m) && (m.isReplaced || m.hasPod())
+	keepsOldPod := m.hasPod() && m.cached.DeletionTimestamp != nil && m.readiness() != corev1.ConditionTrue
+	return m.isLost && w.countsAsDown(m) && (m.isReplaced || m.hasPod() && !keepsOldPod)
 }
 
 // hasReturnedTo reports whether an earlier rollback has given a node the release of an old pod. The
@@ -133,14 +134,21 @@ func isBroken(p steertest.State, now time.Time) bool {
 	if !p.HasRun && p.Release != steertest.MissingCommand {
 		return p.Status.ContainerStatuses[0].State.Waiting.Reason != "ContainerCreating"
 	}
-	return !p.Release.KeepsRunning() && (p.HasLongestBackOff || p.DownFor(now) >= 10*time.Minute)
+	return staysInBackOff(p, now) || !p.Release.KeepsRunning() && (p.HasLongestBackOff || p.DownFor(now) >= 10*time.Minute)
+}
+
+// staysInBackOff reports whether a pod has long been down, and the status still shows its crash
+// loop. The kubelet keeps that status during the hook of the next run.
+func staysInBackOff(p steertest.State, now time.Time) bool {
+	waiting := p.Status.ContainerStatuses[0].State.Waiting
+	return waiting != nil && waiting.Reason == "CrashLoopBackOff" && p.HasCrashed && p.DownFor(now) >= 10*time.Minute
 }
 
 // isViable reports whether a pod runs or will run again, so that its deletion loses something. A pod
 // that got a bad release from Kubernetes, for example on a new node, is only one more failed
 // attempt.
-func isViable(p steertest.State) bool {
+func isViable(p steertest.State, at time.Time) bool {
 	neverReady := []steertest.Release{steertest.NeverReady, steertest.HookHangs, steertest.BrokenSidecar, killsNode}
 	isAttempt := slices.Contains(neverReady, p.Release) && !p.CreationTimestamp.Time.Before(now)
-	return p.HasRun && p.Release.KeepsRunning() && !isAttempt
+	return p.HasRun && p.Release.KeepsRunning() && !isAttempt && !staysInBackOff(p, at)
 }

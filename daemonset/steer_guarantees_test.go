@@ -97,13 +97,15 @@ func TestGuaranteeSteerNoSpread(t *testing.T) {
 // A bad template costs at most maxUnavailable pods that run or would run again, also after a
 // reboot, during a hook, and over several bad releases.
 //
+// Definition: A pod whose failure the kubelet has reported for brokenAfter does not count.
+//
 // Definition: The failed replacement of an earlier template counts until an updated pod works, and
 // not for a revision that has a newer failing pod. Deleting the current ControllerRevision, or
 // recreating the DaemonSet after --cascade=orphan, counts as a change of the template.
 //
-// Limit: If a template takes its node down, so that the node gets no new pod, no object shows that
-// failed attempt. The next template can then cost further pods that are not ready. Repair or delete
-// that node before you release again.
+// Limit: If a node fails during its replacement and gets no new pod, no object shows that failed
+// attempt. The next template can then cost further pods that are not ready. Repair or delete that
+// node before you release again.
 func TestGuaranteeSteerBadRelease(t *testing.T) {
 	steering.Check(t, "SteerBadRelease", steerMutant{
 		Name: "takes a pod in its hook for one that has no image",

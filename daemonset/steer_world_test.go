@@ -253,7 +253,7 @@ func (w *fleetWorld) runUntil(limit time.Duration, isReached func() bool) bool {
 		for _, m := range w.decide() {
 			if m.current().Pod == m.cached.Pod { // the precondition
 				w.note("steering deletes %s on %s", m.pod.Name, m.node.Name)
-				m.isLost = m.isLost || isViable(m.cached)
+				m.isLost = m.isLost || isViable(m.cached, w.Now)
 				w.change(m, steertest.Delete)
 				m.isReplaced, w.deleted[m.pod.UID], next = true, true, w.Now
 			}
