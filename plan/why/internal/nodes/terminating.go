@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -25,8 +26,10 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 	if p.DeletionTimestamp == nil {
 		return nil
 	}
+	// The Job controller removes its finalizer only after the pod has finished.
+	isDue := pods.IsFinished(p.Pod) && !slices.Contains(p.Finalizers, batchv1.JobTrackingFinalizer)
 	switch hasTime := p.Now().Before(p.DeletionTimestamp.Add(pods.Patience)); {
-	case len(p.Finalizers) > 0 && (pods.IsFinished(p.Pod) || !hasTime):
+	case len(p.Finalizers) > 0 && (isDue || !hasTime):
 		found := health.HeldBy(p.Finalizers, p.Pod)
 		if p.Spec.NodeName != "" && p.Node() == nil && p.Cluster.Knows("Node") {
 			found.Add("the pod is bound to node %s, which is not in the list of nodes", p.Spec.NodeName)

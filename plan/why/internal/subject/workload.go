@@ -3,6 +3,7 @@ package subject
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -68,6 +69,24 @@ func (p Pod) Template() *corev1.PodTemplateSpec {
 		}
 	}
 	return nil
+}
+
+// RolloutMakesRoom reports whether another new pod of a Deployment is starting. The rollout stops an
+// old pod as soon as that pod is available.
+func (p Pod) RolloutMakesRoom() bool {
+	const controllerDelay = 15 * time.Second
+	d, isDeployment := p.Workload.(*appsv1.Deployment)
+	if !isDeployment || len(p.oldPods()) == 0 || p.Cluster.NewReplicaSet(d) == nil {
+		return false
+	}
+	return slices.ContainsFunc(p.Cluster.PodsOf(p.Cluster.NewReplicaSet(d)), func(pod *corev1.Pod) bool {
+		isLongReady := pods.IsReady(pod) && p.Since(pods.ReadySince(pod)) > objects.MinReady(d)+controllerDelay
+		if pod.Spec.NodeName == "" || !pods.IsActive(pod) || isLongReady {
+			return false
+		}
+		found := p.Cluster.PodOf(d, pod).Diagnose()
+		return found == nil || found.Transient
+	})
 }
 
 // IsInjected reports whether admission has added a container to the pod.
