@@ -138,7 +138,8 @@ var workloadScenes = map[string]workloadScene{
 	"slow-sidecar": rollsOut("A native sidecar needs 70 seconds to pass its startup probe.", "deploy/app",
 		workload("Deployment", "app", "", "initContainers: ["+shell("proxy", "sleep 70; httpd -f -p 81",
 			restartAlways+"startupProbe: {tcpSocket: {port: 81}, periodSeconds: 5, failureThreshold: 30},")+"],", listener("sleep 1"))),
-	"full-quota": rollsOut("The quota has room for one more pod. Each old pod holds its place while it terminates for 30 seconds.", "deploy/app",
+	"full-quota": rollsOut("The quota has room for one more pod. Each old pod holds its place while it terminates for 30 seconds.",
+		"deploy/app",
 		podQuota(3)+"\n---\n"+workload("Deployment", "app", "replicas: 2,", "", shell("app", "httpd -f -p 80", portIsOpen)),
 		workload("Deployment", "app", "replicas: 2,", "", listener("sleep 2"))),
 	"quota-below-surge": rollsOut("The quota has room for one of two surge pods, which needs 70 seconds to start.", "deploy/app",
@@ -172,7 +173,8 @@ var workloadScenes = map[string]workloadScene{
 		words: "A CronJob runs each minute, twice.", workload: "cj/app",
 		play: func(n namespace) {
 			n.apply("apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: app}\n" +
-				"spec: {schedule: '* * * * *', jobTemplate: {spec: {" + podTemplate("app", restartNever, shell("app", "sleep 5", "")) + "}}}")
+				"spec: {schedule: '* * * * *', jobTemplate: {spec: {" +
+				podTemplate("app", restartNever, shell("app", "sleep 5", "")) + "}}}")
 			n.until("apis/batch/v1/jobs", `(?s)"completionTime".*"completionTime"`)
 		},
 	},
@@ -225,7 +227,8 @@ var workloadScenes = map[string]workloadScene{
 	"job-always-fails": fails("ContainerFailed", "Each pod of the Job fails.", "job/app",
 		workload("Job", "app", "", restartNever, shell("app", badConfig, ""))),
 	"sidecar-never-starts": fails("CrashLoopBackOff", "The native sidecar of a Job exits before its startup probe succeeds.", "job/app",
-		workload("Job", "app", "", restartNever+"initContainers: ["+shell("proxy", badConfig, restartAlways+"startupProbe: {tcpSocket: {port: 81}},")+"],",
+		workload("Job", "app", "",
+			restartNever+"initContainers: ["+shell("proxy", badConfig, restartAlways+"startupProbe: {tcpSocket: {port: 81}},")+"],",
 			shell("app", "sleep 5", ""))),
 }
 
@@ -243,7 +246,8 @@ func onePerNode(script string) string {
 }
 
 func rollsBack(kind, name, spec string) workloadScene {
-	return workloadScene{words: "A good release is rolled back after 25 seconds. Pods need 20 seconds to start.", workload: name, play: func(n namespace) {
+	const words = "A good release is rolled back after 25 seconds. Pods need 20 seconds to start."
+	return workloadScene{words: words, workload: name, play: func(n namespace) {
 		n.apply(workload(kind, "app", spec, "", listener("sleep 19")))
 		n.untilRolledOut(name)
 		n.apply(workload(kind, "app", spec, "", listener("sleep 20")))

@@ -188,7 +188,8 @@ func contextCases() map[string]kubeletCase {
 			age: 9, pod: "volumes: [{name: v, persistentVolumeClaim: {claimName: v}}]," + user(1000), container: mount,
 			status: crashing(1, ""), log: denied,
 			others: []string{
-				`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: v, namespace: shop}, spec: {volumeName: v}, status: {phase: Bound}}`,
+				`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: v, namespace: shop},
+  spec: {volumeName: v}, status: {phase: Bound}}`,
 				`{apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {hostPath: {path: /srv}}, status: {phase: Bound}}`,
 			},
 			says: "is a hostPath volume", never: "fsGroup",
@@ -202,8 +203,9 @@ func contextCases() map[string]kubeletCase {
 			says: "(?s)not executable in volume v.*defaultMode", never: "image",
 		},
 		"a script that a volume lacks": {
-			age: 9, pod: secretVolume, container: mount, status: cannotStart(`exec: "/data/run.sh": stat /data/run.sh: no such file or directory`),
-			says: "volume v has no executable", never: "image",
+			age: 9, pod: secretVolume, container: mount,
+			status: cannotStart(`exec: "/data/run.sh": stat /data/run.sh: no such file or directory`),
+			says:   "volume v has no executable", never: "image",
 		},
 		"a volume covers the token": {
 			age: 9, pod: secretVolume, container: "volumeMounts: [{name: v, mountPath: /run/secrets}],",

@@ -107,7 +107,8 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 		advice = "make the program listen on 0.0.0.0"
 	case portIsTaken.MatchString(complaint) && p.Spec.HostNetwork:
 		setting = "the pod uses hostNetwork, and shares the ports of node " + p.Spec.NodeName
-		advice = "if a pod has the port, declare it as a containerPort in both pods, so that they get different nodes. Otherwise use another port"
+		advice = "if a pod has the port, declare it as a containerPort in both pods, so that they get different nodes. " +
+			"Otherwise use another port"
 	case network.NoSuchHost.MatchString(complaint) && ownResolver(p) != "":
 		setting, advice = ownResolver(p), "check dnsPolicy and dnsConfig"
 	case unexpanded.MatchString(found.Log):
