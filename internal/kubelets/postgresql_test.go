@@ -195,6 +195,10 @@ func (db *database) formerLeaderCannotRejoin() {
 	const file = "/data/postgresql/pg_ident.conf"
 	former := db.leaders()[0]
 	db.kubectl("exec", former.Name, "--", "chmod", "400", file) // pg_rewind fails if it cannot write a file
+	// The last writes reach no replica. They are too few to forbid a failover.
+	senders := strings.Join(strings.Fields(db.query("select pid from pg_stat_replication")), " ")
+	db.kubectl("exec", former.Name, "--", "sh", "-c", "kill -STOP "+senders)
+	db.query("create table before_the_crash as select generate_series(1, 2000)")
 	db.nodeOf(former).CutPower(db.t)
 	db.dead = former.Name
 	db.query("create table after_the_crash ()")
