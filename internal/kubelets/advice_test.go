@@ -98,6 +98,35 @@ var adviceScenes = map[string]func(namespace){
 		n.apply(onNode1("StatefulSet", "", "true"))
 		n.followAdvice("sts/app", "delete pod")
 	},
+	"broken-revision": func(n namespace) { // without a partition, a single pod would return unchanged
+		const spec = "replicas: 2, updateStrategy: {type: RollingUpdate},"
+		n.deploy("sts/app", onNode1("StatefulSet", spec, "(sleep 60; killall httpd) & true"))
+		n.kubectl("wait --for condition=Ready=false --timeout 5m pod/app-0")
+		n.apply(onNode1("StatefulSet", spec, "true"))
+		n.followAdvice("sts/app", "delete pod -l")
+	},
+	// The cluster has no cgroups, and Kubernetes no longer stops after 100 missed runs. So why cannot
+	// be made to advise these commands.
+	"memory-and-missed-runs": func(n namespace) {
+		n.deploy("deploy/app", onNode1("Deployment", "", "true"))
+		n.kubectl("set resources deploy/app -c app --limits=memory=64Mi")
+		n.untilRolledOut("deploy/app")
+		n.until("api/v1/pods", `"limits":\{"memory":"64Mi"`)
+
+		n.apply(cronJob("true"))
+		n.kubectl(`patch cj/app -p {"spec":{"startingDeadlineSeconds":200}}`)
+		n.until("apis/batch/v1/cronjobs", `"startingDeadlineSeconds":200.*"lastScheduleTime"`)
+	},
+	"edit": func(n namespace) {
+		n.apply(workload("Deployment", "app", "", onFirstNode, strings.Replace(listener("true"), "busybox:1", "localhost:5000/app:2", 1)))
+		n.untilWhy("deploy/app", "why advises an edit", func(answer whyAnswer) bool {
+			return slices.ContainsFunc(answer.Remedies, func(r whyRemedy) bool { return slices.Contains(r.Command, "edit") })
+		})
+		edit := n.cluster.Command("kubectl", "--kubeconfig", n.cluster.Path("kubeconfig"), "-n", n.name, "edit", "deploy/app")
+		edit.Env = append(edit.Env, "KUBE_EDITOR=sed -i s,localhost:5000/app:2,busybox:1,")
+		cluster.Run(n.t, edit)
+		n.untilRolledOut("deploy/app")
+	},
 	"partition": func(n namespace) {
 		n.apply(workload("StatefulSet", "app", "", onFirstNode, `{name: app, image: "localhost:5000/app:2"}`))
 		n.until("api/v1/pods", "ErrImagePull")

@@ -6,5 +6,21 @@
 //   - TestPostgreSQL steers the real database of examples/postgresql.
 //   - TestRecord plays the scenes of internal/recordings. With -update, it saves them.
 //
-// The package cluster starts their clusters, and the script setup prepares its programs.
+// With -workloads, TestWorkloads records whole workloads for the tests of plan/why, and TestAdvice
+// runs the commands that why advises.
+//
+// The package cluster starts Kubernetes with kubelets, containerd and runc. It needs user
+// namespaces, but no Docker. The script setup prepares its programs, or says what the machine lacks.
+// In this folder, with -timeout 80m -v:
+//
+//	go test -run Scenes/reboot            # one scene of steering
+//	go test -run Scenes -checkout /path   # the same scenes with another version
+//	go test -run Apps -focus CronJob      # some tests of SIG Apps
+//	go test -run Apps -control            # against the controllers of Kubernetes
+//
+// A failed test keeps the logs of its cluster, and prints their folder. Timings are noisy, so a
+// scene asserts only orders and counts.
+//
+// Before you rely on a field of a pod's status, add a scene to record_test.go, and read what the
+// kubelet says.
 package kubelets
