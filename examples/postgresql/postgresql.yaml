@@ -91,7 +91,8 @@ data:
     # comment prevent that, and only together.
     #
     # Patroni reads bootstrap only when it creates a database. For an existing one, set use_pg_rewind
-    # with "patronictl edit-config". If it has no checksums, it needs wal_log_hints.
+    # with "patronictl edit-config". If it has no checksums, it needs wal_log_hints. No test runs
+    # these two steps.
     bootstrap:
       initdb: [data-checksums] # pg_rewind needs them
       dcs:
@@ -109,7 +110,7 @@ data:
       - host replication all all scram-sha-256
 ---
 # This Service gives each pod a name, such as pg-0.pg. A client that lists all three names finds the
-# leader with target_session_attrs=read-write.
+# leader with target_session_attrs=read-write. No test resolves these names.
 apiVersion: v1
 kind: Service
 metadata:
