@@ -148,7 +148,7 @@ func playFleet(_ *testing.T, seed uint64, steer steerFunc) plannertest.Violation
 	return w.broken
 }
 
-// hasNoDeadline reports the known problem of SteerStallAsks. With a limited back-off, crashing pods
+// hasNoDeadline reports the stated limit of SteerStallAsks. With a limited back-off, crashing pods
 // keep failing and recovering, and no object says since when a node has been held.
 func (w *fleetWorld) hasNoDeadline() bool {
 	return w.kubelet.MaxBackOff > 0 && w.count(func(m *machine) bool { return m.Hold != "" && w.isOutdated(m) }) > 0

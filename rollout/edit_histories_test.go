@@ -44,7 +44,7 @@ func playQuota(t *testing.T, chance *rand.Rand, bug plannertest.Bug) *simulation
 	replicas := *s.web().Spec.Replicas + pick[int32](chance, 1, 4, 9)
 	room := pick[int32](chance, 0, 0, 1, 4)
 	if s.count()["v3"] == 0 {
-		room = replicas // for any maxSurge: see the known problem of PartitionIsReached
+		room = replicas // for any maxSurge: see the limit of PartitionIsReached
 	}
 	s.quota(replicas + room)
 	s.drawLags()

@@ -98,7 +98,7 @@ func (m *model) judgeDeletion(s *modelState, i int) {
 // afterward: they were viable, and a template that never works has taken their place.
 func (m *model) judgeCost(o objects, lost podSet, i int) podSet {
 	pod := o.pods[i]
-	// The known problems of SteerBadRelease and SteerNoSpread excuse a pod that has long been down.
+	// The limits of SteerBadRelease and SteerNoSpread excuse a pod that has long been down.
 	seemsSteady := func(j int, other modelPod) bool { return o.isUpdated(j) && other.seemsSteady }
 	onlyReboots := pod.phase == isRebooting && !pod.cannotRecover
 	strandsLostPod := !onlyReboots && lost&o.where(func(j int, _ modelPod) bool { return m.isStranded(o, j) }) != 0

@@ -131,13 +131,13 @@ func playSteering(_ *testing.T, seed uint64, bug steerBug) plannertest.Violation
 	return w.found
 }
 
-// hasNoDeadline reports the known problem of SteerStallAsks. With a limited back-off, crashing pods
+// hasNoDeadline reports the stated limit of SteerStallAsks. With a limited back-off, crashing pods
 // keep failing and recovering, and no object says since when a pod has needed a restart.
 func (w *history) hasNoDeadline() bool {
 	return w.kubelet.MaxBackOff > 0 && w.state.where(func(_ int, pod modelPod) bool { return pod.restart }) != 0
 }
 
-// helpWithQuorum does what the known problem of SteerConverges asks of a person: if a new pod has
+// helpWithQuorum does what an assumption of SteerConverges asks of a person: if a new pod has
 // crashed while it waits for its quorum, the person deletes the outdated pods.
 func (w *history) helpWithQuorum() {
 	crashed := w.state.where(func(i int, pod modelPod) bool {
