@@ -87,8 +87,8 @@ data:
     restapi: {listen: "0.0.0.0:8008"}
 
     # A leader that has crashed is ahead of its successor, and cannot replicate from it. It would pass
-    # the probe without any new data, and an update could promote it. The three settings with a
-    # comment prevent that, and only together.
+    # the probe without any new data, and an update could promote it. The checksums and the two
+    # settings for pg_rewind prevent that, and only together.
     #
     # Patroni reads bootstrap only when it creates a database. For an existing one, set use_pg_rewind
     # with "patronictl edit-config". If it has no checksums, it needs wal_log_hints. No test runs
