@@ -1,5 +1,5 @@
-// Package wrappertest has wrappers that show a built-in planner changed copies. Each wrapper has its
-// own file, and a test that you can copy with it.
+// Package wrappertest has wrappers that show a built-in planner changed copies. Each wrapper has
+// its own file, and a test that you can copy with it.
 package wrappertest
 
 import (

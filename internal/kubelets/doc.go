@@ -10,8 +10,8 @@
 // runs the commands that why advises.
 //
 // The package cluster starts Kubernetes with kubelets, containerd and runc. It needs user
-// namespaces, but no Docker. The script setup prepares its programs, or says what the machine lacks.
-// In this folder, with -timeout 80m -v:
+// namespaces, but no Docker. The script setup prepares its programs, or says what the machine
+// lacks. In this folder, with -timeout 80m -v:
 //
 //	go test -run Scenes/reboot            # one scene of steering
 //	go test -run Scenes -checkout /path   # the same scenes with another version

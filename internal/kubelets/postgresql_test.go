@@ -23,8 +23,8 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kubelets/cluster"
 )
 
-// PostgreSQL runs under Patroni from the file in examples/postgresql, while a client writes. The test
-// judges the steered database, and prints the figures of one with RollingUpdate beside it.
+// PostgreSQL runs under Patroni from the file in examples/postgresql, while a client writes. The
+// test judges the steered database, and prints the figures of one with RollingUpdate beside it.
 func TestPostgreSQL(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t)
@@ -189,8 +189,8 @@ func (db *database) leaderDies() {
 	db.demand(db.lostWrites() == lost, "the return of the old leader must lose no write")
 }
 
-// formerLeaderCannotRejoin crashes the leader, and lets pg_rewind fail when that pod returns. Without
-// the settings of the example, the pod becomes ready although it replicates nothing.
+// formerLeaderCannotRejoin crashes the leader, and lets pg_rewind fail when that pod returns.
+// Without the settings of the example, the pod becomes ready although it replicates nothing.
 func (db *database) formerLeaderCannotRejoin() {
 	const file = "/data/postgresql/pg_ident.conf"
 	former := db.leaders()[0]

@@ -39,9 +39,9 @@ type recordedChange struct {
 }
 
 // TestRollouts asks at each second in which a recorded workload has changed, and at each fifth
-// second between them. A healthy workload is never Stuck, and is Done in the end. A failing one shows
-// its cause within 30 seconds of the first failure, is never plain Done after that, and is Stuck in
-// the end.
+// second between them. A healthy workload is never Stuck, and is Done in the end. A failing one
+// shows its cause within 30 seconds of the first failure, is never plain Done after that, and is
+// Stuck in the end.
 func TestRollouts(t *testing.T) {
 	files, _ := filepath.Glob("testdata/rollouts/*.jsonl")
 	if len(files) < 18 {

@@ -17,8 +17,8 @@ import (
 // Then two pods match updateLast, or a labeler moves the label to the new leader. In both cases, a
 // further deletion could cost the quorum. In a switchover, no pod may match for a moment.
 
-// leaderWait is how long the leader is unclear after a change. Kubernetes takes 50 seconds to notice
-// a dead node.
+// leaderWait is how long the leader is unclear after a change. Kubernetes takes 50 seconds to
+// notice a dead node.
 const leaderWait = time.Minute
 
 // leaders is what this process has seen of the pods of one group that match updateLast.

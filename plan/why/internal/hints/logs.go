@@ -142,8 +142,8 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 	}
 }
 
-// behindClaim adds to a volume whether its claim is bound to a hostPath or an NFS volume. The kubelet
-// applies no fsGroup to these.
+// behindClaim adds to a volume whether its claim is bound to a hostPath or an NFS volume. The
+// kubelet applies no fsGroup to these.
 func behindClaim(p subject.Pod, volume corev1.Volume) corev1.Volume {
 	if claim := p.Claim(pods.ClaimName(p.Pod, volume)); claim != nil {
 		if bound, isKnown := p.Cluster.Get(p.Ref("PersistentVolume", claim.Spec.VolumeName)).(*corev1.PersistentVolume); isKnown {

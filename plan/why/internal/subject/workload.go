@@ -71,8 +71,8 @@ func (p Pod) Template() *corev1.PodTemplateSpec {
 	return nil
 }
 
-// RolloutMakesRoom reports whether another new pod of a Deployment is starting. The rollout stops an
-// old pod as soon as that pod is available.
+// RolloutMakesRoom reports whether another new pod of a Deployment is starting. The rollout stops
+// an old pod as soon as that pod is available.
 func (p Pod) RolloutMakesRoom() bool {
 	const controllerDelay = 15 * time.Second
 	d, isDeployment := p.Workload.(*appsv1.Deployment)
