@@ -382,7 +382,7 @@ func (w *history) phaseOf(pod livePod) phase {
 		return isTerminating
 	case pod.IsReady() && pod.fault != 0 && pod.fault != isSealed:
 		return pod.fault
-	case pod.IsReady() && pod.SteadyAt.After(w.now):
+	case pod.IsReady() && pod.ReportedSteadyAt.After(w.now):
 		return isBetweenCrashes
 	case pod.IsReady():
 		return isWorking
@@ -407,4 +407,12 @@ func (w *history) phaseOf(pod livePod) phase {
 func showsCrash(c corev1.ContainerStatus) bool {
 	last := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
 	return c.State.Running == nil && last != nil && last.Reason == "Error"
+}
+
+// In this history, an updated pod crashes behind a network partition, and still looks ready.
+func TestSteerCannotSeeACrashOnALostNode(t *testing.T) {
+	var healthy steerBug
+	if err := playSteering(t, 507714470, healthy).Err(); err != nil {
+		t.Error(err)
+	}
 }

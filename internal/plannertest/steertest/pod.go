@@ -24,6 +24,8 @@ type State struct {
 	// SteadyAt is when each container will have run for twice as long as before its last crash, plus
 	// a minute. It is zero if no container has crashed since the last boot.
 	SteadyAt time.Time
+	// ReportedSteadyAt is SteadyAt at the last report. Nobody can know of a crash on a lost node.
+	ReportedSteadyAt time.Time
 	// WorkedUntil is when the pod was last ready and steady, or else when it was created.
 	WorkedUntil time.Time
 	// BootedAt is the last reboot after which the kubelet has reported the pod, or zero.
@@ -254,7 +256,7 @@ func (p *Pod) report() {
 		p.condition(corev1.ContainersReady, isReady),
 		p.sandboxCondition(),
 	}
-	p.BootedAt = p.bootedAt
+	p.BootedAt, p.ReportedSteadyAt = p.bootedAt, p.SteadyAt
 	if !reflect.DeepEqual(&status, &p.Status) {
 		p.write(status)
 	}
