@@ -59,4 +59,7 @@ func nightScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 }
 
 // isNight does not call the code under test, or it would repeat its mistakes.
-func isNight(at plantest.Snapshot) bool { return at.Now.Hour() >= 22 || at.Now.Hour() < 6 }
+func isNight(at plantest.Snapshot) bool {
+	hour := at.Now.UTC().Hour()
+	return hour >= 22 || hour < 6
+}
