@@ -14,14 +14,16 @@ import (
 
 var errChangedInput = errors.New("the planner or its wrapper has changed its input, which belongs to the host")
 
-// planChecked plans, and returns an error if the planner changes its input. A built-in planner
-// without a wrapper is spared that cost: the rule about arguments covers it. Tests may pass a nil
-// workload, which has no copy.
-func planChecked(kind workloads.Kind, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-	if kind.IsBuiltIn() || workload == nil || reflect.ValueOf(workload).IsNil() {
-		return kind.Plan(workload, observed)
+// guarded returns a planner that fails if it changes its input. A built-in planner without a
+// wrapper is spared that cost: the rule about arguments covers it. Tests may pass a nil workload,
+// which has no copy.
+func guarded(kind workloads.Kind) planFunc {
+	return func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		if kind.IsBuiltIn() || workload == nil || reflect.ValueOf(workload).IsNil() {
+			return kind.Plan(workload, observed)
+		}
+		return planWithCopies(kind, workload, observed)
 	}
-	return planWithCopies(kind, workload, observed)
 }
 
 // planWithCopies gives the planner copies, and compares them with the originals afterward. The

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -46,12 +47,12 @@ import (
 // Wrap removes the mistakes in the spec and in the policy from Invalid, because a wrapper may
 // overwrite them.
 func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
-	w := wrapped{s, wrapper}
+	w := wrapped{s, wrapper, new(atomic.Pointer[sight])}
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
 	s.Step, s.StaleStep = w.step(s.Step), w.step(s.StaleStep)
 	s.Formulas, s.Order = w.check(s.Formulas), w.check(s.Order)
 	s.Goal = func(at Snapshot) error { return w.Goal(w.shown(at)) }
-	s.MayIdle, s.hasFiniteTimer = w.mayIdle, w.plannerHasFiniteTimer
+	s.MayIdle, s.wrapped = w.mayIdle, &w
 	if s.Follows != nil {
 		s.Follows = func(at Snapshot, waiting, refused plan.Action) bool { return w.Follows(w.shown(at), waiting, refused) }
 	}
@@ -66,7 +67,11 @@ func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 type wrapped struct {
 	Subject
 	wrapper func(workloads.Kind) workloads.Kind
+	last    *atomic.Pointer[sight] // parallel tests may share a Subject
 }
+
+// sight is a snapshot, and what the wrapper shows of it.
+type sight struct{ at, shown Snapshot }
 
 // kind is the wrapper as a host runs it: updates change only what the planner has changed.
 func (w wrapped) kind(policy any) workloads.Kind {
@@ -191,8 +196,8 @@ func (w wrapped) mayIdle(at Snapshot) bool {
 // plannerHasFiniteTimer reports whether the planner waits for a time, such as the end of a
 // back-off. The timers of a CronJob never end, and those of another planner may not.
 func (w wrapped) plannerHasFiniteTimer(at Snapshot) bool {
-	if w.hasFiniteTimer != nil { // the planner is wrapped twice
-		return w.hasFiniteTimer(w.shown(at))
+	if inner := w.Subject.wrapped; inner != nil { // the planner is wrapped twice
+		return inner.plannerHasFiniteTimer(w.shown(at))
 	}
 	if kind := w.Kind(at.Policy); !kind.IsBuiltIn() || kind.Name == "CronJob" {
 		return false
