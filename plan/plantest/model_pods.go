@@ -13,7 +13,7 @@ import (
 )
 
 // pods are what happens to pods: by themselves, and by faults.
-func (w *scope) pods(at state) (events []event) {
+func (m *model) pods(at state) (events []event) {
 	for _, obj := range at.server.List("Pod", "") {
 		pod := obj.(*corev1.Pod)
 		happens := func(text string, cost Budget, change func(*apiserver.Server)) {
@@ -33,7 +33,7 @@ func (w *scope) pods(at state) (events []event) {
 			_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{GracePeriodSeconds: new(int64(0))})
 		}
 		unready := func(pod *corev1.Pod) { setReady(pod, corev1.ConditionFalse, seconds(at.now)) }
-		node, defect := w.nodeFor(at, pod), w.Defects[pod.Spec.Containers[0].Image]
+		node, defect := m.nodeFor(at, pod), m.Defects[pod.Spec.Containers[0].Image]
 		isStopping, isStarting := pod.DeletionTimestamp != nil, isActive(pod) && !isReady(pod) && node != ""
 		if isUnreachable(at, node) {
 			continue
@@ -59,11 +59,11 @@ func (w *scope) pods(at state) (events []event) {
 			becomes("$ pod ready", Budget{}, func(pod *corev1.Pod) { start(pod, node, at.now) })
 		case node == "" && requiredNode(pod) == "" && len(pod.Status.Conditions) == 0:
 			becomes("# the scheduler finds no node for pod", Budget{}, func(pod *corev1.Pod) { pod.Status.Conditions = unschedulable(at, pod) })
-		case w.mayBeEvicted(at, pod):
+		case m.mayBeEvicted(at, pod):
 			happens("# the drain evicts pod", Budget{}, func(server *apiserver.Server) {
 				_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{})
 			})
-		case w.Finish && isReady(pod):
+		case m.Finish && isReady(pod):
 			becomes("$ pod exit 0", Budget{}, exits(corev1.PodSucceeded))
 		}
 		if pod.DeletionTimestamp != nil {
@@ -75,7 +75,7 @@ func (w *scope) pods(at state) (events []event) {
 				pod.Status.Reason = string(WearsOut)
 			})
 		}
-		for _, fault := range w.Faults {
+		for _, fault := range m.Faults {
 			switch {
 			case fault == PodFails && !isFinished(pod) && pod.Spec.NodeName != "":
 				becomes("$ pod exit 1", Budget{Faults: 1}, exits(corev1.PodFailed))
@@ -137,16 +137,16 @@ func accepts(node *corev1.Node, pod *corev1.Pod) bool {
 // nodeFor is where a pod runs: on its node, on the node that it asks for by name, or on the first
 // one that accepts it and has its port free. It is "" if there is no such node. A cluster
 // without any node is taken for one whose nodes make no difference.
-func (w *scope) nodeFor(at state, pod *corev1.Pod) string {
+func (m *model) nodeFor(at state, pod *corev1.Pod) string {
 	name := pod.Spec.NodeName
 	if name == "" {
 		name = requiredNode(pod)
 	}
 	nodes := at.server.List("Node", "")
 	switch {
-	case !w.nodes && name == "":
+	case !m.nodes && name == "":
 		return "node"
-	case !w.nodes || slices.ContainsFunc(nodes, func(node plan.Object) bool { return node.GetName() == name }):
+	case !m.nodes || slices.ContainsFunc(nodes, func(node plan.Object) bool { return node.GetName() == name }):
 		return name
 	case name == "":
 		free := slices.IndexFunc(nodes, func(node plan.Object) bool {
@@ -164,8 +164,8 @@ func (w *scope) nodeFor(at state, pod *corev1.Pod) string {
 
 // mayBeEvicted reports whether the node of a Deployment's pod is being drained, and D other pods
 // are ready: the disruption budget does not allow fewer.
-func (w *scope) mayBeEvicted(at state, pod *corev1.Pod) bool {
-	d, isDeployment := w.snapshot(at).Workload.(*appsv1.Deployment)
+func (m *model) mayBeEvicted(at state, pod *corev1.Pod) bool {
+	d, isDeployment := m.snapshot(at).Workload.(*appsv1.Deployment)
 	node, err := at.server.Get(plan.Ref{Kind: "Node", Name: pod.Spec.NodeName})
 	if !isDeployment || err != nil || !node.(*corev1.Node).Spec.Unschedulable {
 		return false

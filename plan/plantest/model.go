@@ -1,0 +1,235 @@
+package plantest
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/host"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// state is a cluster with its hosts at one moment. It is a value, and what it refers to is never
+// modified.
+type state struct {
+	now    time.Time
+	server apiserver.Server
+	hosts  []hostState   // in the order of model.kinds
+	late   []plan.Action // creations that were lost on their way, and may still arrive
+	left   Budget
+}
+
+// hostState is what a host knows.
+type hostState struct {
+	stopped   map[string]stopped // by kind
+	workloads map[types.UID]host.Workload
+}
+
+// event is something that can happen.
+type event struct {
+	// text tells the event as a line of a script.
+	text string
+	// cost is what the event takes from the budget. It is zero for the normal steps of the cluster.
+	cost Budget
+	// next is the state after the event, and log what hosts did in it.
+	next func() (next state, log []logged, err error)
+}
+
+// model is a Scope that is ready to begin. It knows which events can happen in a state.
+type model struct {
+	Scope
+	kinds []workloads.Kind // of the hosts
+	nodes bool             // there are nodes, and pods need one
+}
+
+func (s Scope) beginWith(server apiserver.Server) (*model, state) {
+	m := &model{Scope: s, nodes: len(server.List("Node", "")) > 0}
+	for i, kind := range append([]workloads.Kind{s.Kind(s.Policy)}, s.Beside...) {
+		m.kinds = append(m.kinds, kind)
+		if kind.Cleanup == nil {
+			continue
+		}
+		owner := metav1.TypeMeta{APIVersion: kind.APIVersion, Kind: kind.Name}
+		if i == 0 { // the workload may be a custom resource
+			owner = plan.KindOf(s.Start[0])
+		}
+		m.kinds = append(m.kinds, kind.Cleanup(owner))
+	}
+	return m, state{now: Epoch, server: server, left: s.Budget, hosts: make([]hostState, len(m.kinds))}
+}
+
+// snapshot is the cluster as the rules see it. The Workload is nil if it does not exist.
+func (m *model) snapshot(at state) Snapshot {
+	s := Snapshot{Now: at.now, Server: at.server, Policy: m.Policy}
+	s.Workload, _ = at.server.Get(plan.RefTo(m.Start[0]))
+	return s
+}
+
+// checkAlways checks Scope.Always, as long as the workload exists.
+func (m *model) checkAlways(at state) error {
+	if m.Always == nil {
+		return nil
+	}
+	if now := m.snapshot(at); now.Workload != nil {
+		return m.Always(now)
+	}
+	return nil
+}
+
+// changed returns the state after a change of the API server that no host has made.
+func (at state) changed(change func(server *apiserver.Server)) func() (state, []logged, error) {
+	return func() (state, []logged, error) {
+		next := at
+		change(&next.server)
+		return next.noticed(at, -1), nil, nil
+	}
+}
+
+// noticed notes which stopped views miss what others have written since the state before.
+func (at state) noticed(before state, by int) state {
+	at.hosts = slices.Clone(at.hosts)
+	for h, known := range at.hosts {
+		for kind, view := range known.stopped {
+			if h != by && !view.missesOthers && !slices.Equal(before.server.List(kind, ""), at.server.List(kind, "")) {
+				view.missesOthers = true
+				at.hosts[h].stopped = with(at.hosts[h].stopped, kind, view)
+			}
+		}
+	}
+	return at
+}
+
+func with[K comparable, V any](m map[K]V, key K, value V) map[K]V {
+	m = maps.Clone(m)
+	if m == nil {
+		m = map[K]V{}
+	}
+	m[key] = value
+	return m
+}
+
+// events are all that can happen in a state.
+func (m *model) events(at state) []event {
+	var events []event
+	var wake time.Time
+	for h, kind := range m.kinds {
+		view := view{server: at.server, stopped: at.hosts[h].stopped}
+		server := view.of(kind.Name)
+		for _, workload := range server.List(kind.Name, "") {
+			turns, next := m.turns(at, h, plan.RefTo(workload))
+			events = append(events, turns...)
+			if next.After(at.now) {
+				wake = plan.Earliest(wake, next)
+			}
+		}
+		events = append(events, m.views(at, h)...)
+	}
+	events = append(append(append(events, garbage(at)...), m.pods(at)...), lateCreations(at)...)
+	events = append(events, m.edits(at)...)
+	events = append(events, m.clock(at, wake, slices.ContainsFunc(events, func(e event) bool { return e.cost == Budget{} }))...)
+	return slices.DeleteFunc(events, func(e event) bool {
+		_, affordable := at.left.minus(e.cost)
+		return !affordable
+	})
+}
+
+// edits are the changes that users can make in a state.
+func (m *model) edits(at state) (events []event) {
+	if at.left.Edits == 0 {
+		return nil
+	}
+	for _, edit := range m.Edits {
+		for _, current := range edit.targets(at.server) {
+			edited := generic.DeepCopy(current)
+			edit.Change(edited)
+			then := at
+			if m.Pause > 0 && !equality.Semantic.DeepEqual(current, edited) {
+				then.now = at.now.Add(time.Second)
+			}
+			command := strings.ReplaceAll(edit.Command, edit.Object.Name, current.GetName())
+			update := then.changed(func(server *apiserver.Server) { storeEdit(server, current, edited) })
+			events = append(events, event{"$ " + command, Budget{Edits: 1}, update})
+		}
+	}
+	return events
+}
+
+// happen carries an event out.
+func (e event) happen() (next state, log []logged, err error) {
+	next, log, err = e.next()
+	next.left, _ = next.left.minus(e.cost)
+	if next.left.Faults == 0 {
+		next.late = nil // nothing of it arrives any more
+	}
+	return next, log, err
+}
+
+// lateCreations arrive after their host has given them up.
+func lateCreations(at state) (events []event) {
+	for i, a := range at.late {
+		rest := slices.Delete(slices.Clone(at.late), i, i+1)
+		arrive := at.changed(func(server *apiserver.Server) { _, _ = server.Send(at.now, a) })
+		events = append(events, event{comment("the lost request arrives: " + a.String()), Budget{Faults: 1}, func() (state, []logged, error) {
+			next, log, err := arrive()
+			next.late = rest
+			return next, log, err
+		}})
+	}
+	return events
+}
+
+// clock moves to the next wake-up once nothing else is due.
+func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
+	moves := func(to time.Time, cost Budget) event {
+		return event{fmt.Sprintf("$ advance %s", to.Sub(at.now)), cost, func() (state, []logged, error) {
+			next := at
+			next.now = to
+			return next, nil, nil
+		}}
+	}
+	if slices.Contains(m.Faults, Outage) {
+		events = append(events, moves(at.now.Add(30*time.Minute), Budget{Faults: 1}))
+	}
+	if m.Pause > 0 && !due && at.now.Add(m.Pause).Before(wake) {
+		events = append(events, moves(at.now.Add(m.Pause), Budget{Faults: 1}))
+	}
+	switch {
+	case wake.IsZero():
+	case due || m.Calendar && !m.awaitsFiniteTimer(at):
+		events = append(events, moves(wake, Budget{Ticks: 1}))
+	default:
+		events = append(events, moves(wake, Budget{}))
+	}
+	return events
+}
+
+// awaitsFiniteTimer reports whether the clock may move for free in spite of Calendar. Otherwise a
+// history of a wrapper without ticks would end in a back-off.
+func (m *model) awaitsFiniteTimer(at state) bool {
+	now := m.snapshot(at)
+	if m.wrapped == nil || now.Workload == nil {
+		return false
+	}
+	now.Memory = at.hosts[0].workloads[now.Workload.GetUID()].Memory
+	return m.wrapped.plannerHasFiniteTimer(now)
+}
+
+// garbage is the work of the garbage collector.
+func garbage(at state) (events []event) {
+	for _, a := range components.CollectGarbage(at.now, &at.server).Actions {
+		events = append(events, event{comment("garbage collector: " + a.String()), Budget{}, at.changed(func(server *apiserver.Server) {
+			_, _ = server.Send(at.now, a)
+		})})
+	}
+	return events
+}
