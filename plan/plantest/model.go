@@ -1,7 +1,6 @@
 package plantest
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -37,7 +36,9 @@ type hostState struct {
 
 // event is something that can happen.
 type event struct {
-	// text tells the event as a line of a script.
+	// sort is the same for events that differ only in detail, such as all crashes of a host.
+	sort string
+	// text tells the event in a script. It is a sentence, so that nobody takes it for a command.
 	text string
 	// cost is what the event takes from the budget. It is zero for the normal steps of the cluster.
 	cost Budget
@@ -158,7 +159,7 @@ func (m *model) edits(at state) (events []event) {
 			}
 			command := strings.ReplaceAll(edit.Command, edit.Object.Name, current.GetName())
 			update := then.changed(func(server *apiserver.Server) { storeEdit(server, current, edited) })
-			events = append(events, event{"$ " + command, Budget{Edits: 1}, update})
+			events = append(events, event{edit.Command, "edit: " + command, Budget{Edits: 1}, update})
 		}
 	}
 	return events
@@ -179,7 +180,8 @@ func lateCreations(at state) (events []event) {
 	for i, a := range at.late {
 		rest := slices.Delete(slices.Clone(at.late), i, i+1)
 		arrive := at.changed(func(server *apiserver.Server) { _, _ = server.Send(at.now, a) })
-		events = append(events, event{comment("the lost request arrives: " + a.String()), Budget{Faults: 1}, func() (state, []logged, error) {
+		const sort = "fault: a lost request arrives late"
+		events = append(events, event{sort, sort + ": " + a.String(), Budget{Faults: 1}, func() (state, []logged, error) {
 			next, log, err := arrive()
 			next.late = rest
 			return next, log, err
@@ -190,25 +192,25 @@ func lateCreations(at state) (events []event) {
 
 // clock moves to the next wake-up once nothing else is due.
 func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
-	moves := func(to time.Time, cost Budget) event {
-		return event{fmt.Sprintf("$ advance %s", to.Sub(at.now)), cost, func() (state, []logged, error) {
+	moves := func(sort string, to time.Time, cost Budget) event {
+		return event{sort, sort + " for " + to.Sub(at.now).String(), cost, func() (state, []logged, error) {
 			next := at
 			next.now = to
 			return next, nil, nil
 		}}
 	}
 	if slices.Contains(m.Faults, Outage) {
-		events = append(events, moves(at.now.Add(30*time.Minute), Budget{Faults: 1}))
+		events = append(events, moves("fault: nothing happens", at.now.Add(30*time.Minute), Budget{Faults: 1}))
 	}
 	if m.Pause > 0 && !due && at.now.Add(m.Pause).Before(wake) {
-		events = append(events, moves(at.now.Add(m.Pause), Budget{Faults: 1}))
+		events = append(events, moves("the clock runs", at.now.Add(m.Pause), Budget{Faults: 1}))
 	}
 	switch {
 	case wake.IsZero():
 	case due || m.Calendar && !m.awaitsFiniteTimer(at):
-		events = append(events, moves(wake, Budget{Ticks: 1}))
+		events = append(events, moves("the clock runs", wake, Budget{Ticks: 1}))
 	default:
-		events = append(events, moves(wake, Budget{}))
+		events = append(events, moves("the clock runs", wake, Budget{}))
 	}
 	return events
 }
@@ -227,7 +229,7 @@ func (m *model) awaitsFiniteTimer(at state) bool {
 // garbage is the work of the garbage collector.
 func garbage(at state) (events []event) {
 	for _, a := range components.CollectGarbage(at.now, &at.server).Actions {
-		events = append(events, event{comment("garbage collector: " + a.String()), Budget{}, at.changed(func(server *apiserver.Server) {
+		events = append(events, event{"garbage", "garbage collector: " + a.String(), Budget{}, at.changed(func(server *apiserver.Server) {
 			_, _ = server.Send(at.now, a)
 		})})
 	}

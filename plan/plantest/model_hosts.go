@@ -1,7 +1,6 @@
 package plantest
 
 import (
-	"fmt"
 	"maps"
 	"math/bits"
 	"reflect"
@@ -20,7 +19,7 @@ import (
 // views: the view of a kind becomes stale, or catches up.
 func (m *model) views(at state, h int) (events []event) {
 	look := func(text string, cost Budget, change func(map[string]stopped)) {
-		events = append(events, event{text, cost, func() (state, []logged, error) {
+		events = append(events, event{"lag of " + m.kinds[h].Name, text, cost, func() (state, []logged, error) {
 			next := at
 			next.hosts = slices.Clone(at.hosts)
 			next.hosts[h].stopped = maps.Clone(at.hosts[h].stopped)
@@ -31,13 +30,13 @@ func (m *model) views(at state, h int) (events []event) {
 			return next, nil, nil
 		}})
 	}
-	name := strings.ToLower(m.kinds[h].Name)
 	for _, observed := range append([]string{m.kinds[h].Name}, m.kinds[h].Observes...) {
 		kind := kinds.WithoutGroup(observed) // a host asks for the version of a kind by this name
+		cache := "the " + kind + " cache of the " + m.kinds[h].Name + " host"
 		if _, isStopped := at.hosts[h].stopped[kind]; isStopped {
-			look(fmt.Sprintf("$ lag %s %s 0s", name, strings.ToLower(kind)), Budget{}, func(views map[string]stopped) { delete(views, kind) })
+			look(cache+" catches up", Budget{}, func(views map[string]stopped) { delete(views, kind) })
 		} else if len(m.Lagging) == 0 || slices.Contains(m.Lagging, observed) {
-			look(fmt.Sprintf("$ lag %s %s 1h", name, strings.ToLower(kind)), Budget{Lags: 1}, func(views map[string]stopped) {
+			look("lag: "+cache+" gets no more updates", Budget{Lags: 1}, func(views map[string]stopped) {
 				views[kind] = stopped{server: at.server}
 			})
 		}
@@ -45,8 +44,8 @@ func (m *model) views(at state, h int) (events []event) {
 	return events
 }
 
-// turnText tells the turn of a host in which nothing goes wrong.
-const turnText = "$ advance 0s"
+// withFault stands between the text of a host's turn and the fault in that turn.
+const withFault = ", with a fault: "
 
 // turns are the ways in which a host can take its turn with a workload. wake is when it wants to
 // have the next turn.
@@ -56,15 +55,16 @@ func (m *model) turns(at state, h int, workload plan.Ref) (events []event, wake 
 	if (isIdle || m.isBlocked(next, h, turn)) && turn.problem() == nil {
 		return nil, round.Plan.Wake
 	}
-	events = append(events, event{turnText, Budget{}, func() (state, []logged, error) { return next, turn.log, turn.problem() }})
+	plain := "the " + m.kinds[h].Name + " host plans " + workload.Name
+	events = append(events, event{"turn", plain, Budget{}, func() (state, []logged, error) { return next, turn.log, turn.problem() }})
 	if at.left.Faults == 0 {
 		return events, time.Time{}
 	}
 
 	// The plan is the same whatever becomes of it.
 	planned := func(plan.Object, workloads.Observed) (workloads.Result, error) { return turn.result, nil }
-	take := func(cost Budget, text string, crashes bool, fate func(int) fate) event {
-		return event{text, cost, func() (state, []logged, error) {
+	take := func(fault string, crashes bool, fate func(int) fate) event {
+		return event{fault, plain + withFault + fault, Budget{Faults: 1}, func() (state, []logged, error) {
 			next, turn, _ := m.take(at, h, planned, workload, fate)
 			if crashes {
 				next.late = nil // the next host does not know the names, and could create the pods twice
@@ -84,22 +84,22 @@ func (m *model) turns(at state, h int, workload plan.Ref) (events []event, wake 
 			return answered
 		}
 	}
-	name, writes := strings.ToLower(m.kinds[h].Name), len(turn.log)
+	writes := len(turn.log)
 	for k, write := range turn.log {
-		text := fmt.Sprintf("%s %s 1 times", verb(write.action), strings.ToLower(write.action.Target().Kind))
+		request := verb(write.action) + " " + write.action.Target().Kind
 		if slices.Contains(m.Faults, LoseAnswer) {
-			events = append(events, take(Budget{Faults: 1}, "$ lose answer "+text, false, only(k, lost)),
-				take(Budget{Faults: 1}, "$ lose request "+text, false, only(k, unsent)))
+			events = append(events, take("the answer to "+request+" is lost", false, only(k, lost)),
+				take(request+" is lost on its way", false, only(k, unsent)))
 		}
 		if slices.Contains(m.Faults, Refuse) {
-			events = append(events, take(Budget{Faults: 1}, "$ fail "+text, false, only(k, refused)))
+			events = append(events, take(request+" is refused", false, only(k, refused)))
 		}
 	}
 	for subset := range uint(1) << min(writes, 10) {
 		// These are all subsets of up to three writes, and of more writes those that do or leave
 		// out no more than one.
 		if done := bits.OnesCount(subset); slices.Contains(m.Faults, Crash) && (done <= 1 || done >= writes-1) {
-			events = append(events, take(Budget{Faults: 1}, fmt.Sprintf("$ crash %s", name), true, func(i int) fate {
+			events = append(events, take("the host crashes", true, func(i int) fate {
 				if subset&(1<<i) != 0 {
 					return answered
 				}

@@ -2,6 +2,7 @@ package plantest
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -16,8 +17,8 @@ import (
 func (m *model) pods(at state) (events []event) {
 	for _, obj := range at.server.List("Pod", "") {
 		pod := obj.(*corev1.Pod)
-		happens := func(text string, cost Budget, change func(*apiserver.Server)) {
-			events = append(events, event{text + " " + pod.Name, cost, at.changed(change)})
+		happens := func(sort string, cost Budget, change func(*apiserver.Server)) {
+			events = append(events, event{sort, strings.Replace(sort, "pod", "pod "+pod.Name, 1), cost, at.changed(change)})
 		}
 		becomes := func(text string, cost Budget, change func(*corev1.Pod)) {
 			happens(text, cost, func(server *apiserver.Server) {
@@ -43,34 +44,34 @@ func (m *model) pods(at state) (events []event) {
 			events = append(events, loseNode(at, pod, node))
 			continue
 		case defect == CrashLoops && isActive(pod) && isReady(pod):
-			becomes("$ pod unready", Budget{}, unready)
+			becomes("pod becomes unready", Budget{}, unready)
 		case isStarting && (defect == NeverReady || defect == CrashLoops || pod.Status.Reason == string(WearsOut)):
 			if pod.Spec.NodeName == "" {
-				becomes("# the scheduler binds pod", Budget{}, func(pod *corev1.Pod) { pod.Spec.NodeName, pod.Status.Conditions = node, nil })
+				becomes("the scheduler binds pod", Budget{}, func(pod *corev1.Pod) { pod.Spec.NodeName, pod.Status.Conditions = node, nil })
 			} else if defect == CrashLoops {
-				becomes("$ pod ready", Budget{Faults: 1}, func(pod *corev1.Pod) { start(pod, node, at.now) })
+				becomes("fault: pod becomes ready briefly", Budget{Faults: 1}, func(pod *corev1.Pod) { start(pod, node, at.now) })
 			}
 		case pod.DeletionTimestamp != nil && !isFinished(pod) && len(pod.Finalizers) > 0:
-			becomes("# the kubelet stops pod", Budget{}, exits(corev1.PodFailed))
+			becomes("the kubelet stops pod", Budget{}, exits(corev1.PodFailed))
 		case pod.DeletionTimestamp != nil && *pod.DeletionGracePeriodSeconds > 0, pod.DeletionTimestamp == nil && pod.Spec.NodeName != "" && node == "":
-			happens("# the kubelet removes pod", Budget{}, remove)
+			happens("the kubelet removes pod", Budget{}, remove)
 		case pod.DeletionTimestamp != nil || isFinished(pod):
 		case !isReady(pod) && node != "":
-			becomes("$ pod ready", Budget{}, func(pod *corev1.Pod) { start(pod, node, at.now) })
+			becomes("pod becomes ready", Budget{}, func(pod *corev1.Pod) { start(pod, node, at.now) })
 		case node == "" && requiredNode(pod) == "" && len(pod.Status.Conditions) == 0:
-			becomes("# the scheduler finds no node for pod", Budget{}, func(pod *corev1.Pod) { pod.Status.Conditions = unschedulable(at, pod) })
+			becomes("the scheduler finds no node for pod", Budget{}, func(pod *corev1.Pod) { pod.Status.Conditions = unschedulable(at, pod) })
 		case m.mayBeEvicted(at, pod):
-			happens("# the drain evicts pod", Budget{}, func(server *apiserver.Server) {
+			happens("the drain evicts pod", Budget{}, func(server *apiserver.Server) {
 				_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{})
 			})
 		case m.Finish && isReady(pod):
-			becomes("$ pod exit 0", Budget{}, exits(corev1.PodSucceeded))
+			becomes("pod succeeds", Budget{}, exits(corev1.PodSucceeded))
 		}
 		if pod.DeletionTimestamp != nil {
 			continue
 		}
 		if defect == WearsOut && isReady(pod) {
-			becomes("$ pod unready", Budget{Faults: 1}, func(pod *corev1.Pod) {
+			becomes("fault: pod becomes unready", Budget{Faults: 1}, func(pod *corev1.Pod) {
 				unready(pod)
 				pod.Status.Reason = string(WearsOut)
 			})
@@ -78,11 +79,11 @@ func (m *model) pods(at state) (events []event) {
 		for _, fault := range m.Faults {
 			switch {
 			case fault == PodFails && !isFinished(pod) && pod.Spec.NodeName != "":
-				becomes("$ pod exit 1", Budget{Faults: 1}, exits(corev1.PodFailed))
+				becomes("fault: pod fails", Budget{Faults: 1}, exits(corev1.PodFailed))
 			case fault == PodUnready && isReady(pod):
-				becomes("$ pod unready", Budget{Faults: 1}, unready)
+				becomes("fault: pod becomes unready", Budget{Faults: 1}, unready)
 			case fault == PodDeleted:
-				happens("$ kubectl delete --wait=false pod", Budget{Faults: 1}, func(server *apiserver.Server) {
+				happens("fault: a user deletes pod", Budget{Faults: 1}, func(server *apiserver.Server) {
 					_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{})
 				})
 			}
@@ -105,7 +106,7 @@ func isUnreachable(at state, name string) bool {
 func loseNode(at state, pod *corev1.Pod, name string) event {
 	later := at
 	later.now = at.now.Add(time.Second)
-	return event{comment("pod " + pod.Name + " makes its node unreachable"), Budget{}, later.changed(func(server *apiserver.Server) {
+	return event{"lost node", "pod " + pod.Name + " makes its node unreachable", Budget{}, later.changed(func(server *apiserver.Server) {
 		lost := pod.DeepCopy()
 		lost.Spec.NodeName = name
 		setReady(lost, corev1.ConditionFalse, seconds(later.now))

@@ -1,13 +1,16 @@
 package plantest_test
 
 import (
+	"errors"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -23,28 +26,93 @@ func neverDeletes() plantest.Scope {
 	})))
 }
 
+// afterAnnotation is a ReplicaSet planner with a bug that shows once an edit has added an
+// annotation. That takes no fault.
+func afterAnnotation(bug func(workloads.Observed, *workloads.Result)) plantest.Scope {
+	annotated := plannertest.Spoil(func(w plan.Object, observed workloads.Observed, r *workloads.Result) {
+		if w.GetAnnotations()["bug"] != "" {
+			bug(observed, r)
+		}
+	})
+	subject := plannertest.Mutated(plantest.ReplicaSets(), annotated)
+	subject.Step, subject.StaleStep = func(_, _ plantest.Snapshot) error { return nil }, nil
+	subject.Draw = func(*rapid.T) plantest.Snapshot { // a small snapshot leaves little to shrink
+		rs := subject.Start[0].(*appsv1.ReplicaSet).DeepCopy()
+		rs.UID = "uid-of-web"
+		return plantest.NewSnapshot(nil, rs)
+	}
+	subject.Edits = append(subject.Edits, plantest.EditOf("kubectl annotate rs web bug=on", "web", func(rs *appsv1.ReplicaSet) {
+		metav1.SetMetaDataAnnotation(&rs.ObjectMeta, "bug", "on")
+	}))
+	return plannertest.WithFaults(subject)
+}
+
+func neverRests(observed workloads.Observed, r *workloads.Result) {
+	if pods := observed.List("Pod"); r.Empty() && len(pods) > 0 && pods[0].GetDeletionTimestamp() == nil {
+		r.Actions = []plan.Action{plan.Delete{Object: plan.RefTo(pods[0])}}
+	}
+}
+
+func panics(workloads.Observed, *workloads.Result) { panic(errors.New("a bug")) }
+
+func withOneEdit(scope plantest.Scope) plantest.Scope {
+	scope.Faults, scope.Budget = nil, plantest.Budget{Edits: 1}
+	return scope
+}
+
+const (
+	repeatsRandom = `To reproduce, specify -run="TestCounterexamples.*" -rapid.seed=\d+`
+	repeatsSearch = `To reproduce, specify -run="TestCounterexamples"`
+	annotates     = `\d\. edit: kubectl annotate rs web bug=on`
+	showsPanic    = `panic: a bug\s+at .*output_test.go:\d+`
+)
+
 // failing are tests that fail on purpose, each in a process of its own.
 var failing = map[string]struct {
 	run  func(*testing.T)
-	want string
+	want []string // regular expressions
 }{
-	"a history": {func(t *testing.T) { plantest.CheckHistories(t, neverDeletes()) }, "the goal is not reached"},
-	"a history after a failure": {func(t *testing.T) {
-		t.Error("an earlier failure")
-		plantest.CheckHistories(t, neverDeletes())
-	}, "the goal is not reached"},
-	"an invalid Start": {func(t *testing.T) {
-		scope := plantest.Scope{Subject: plantest.ReplicaSets()}
-		scope.Start = append(scope.Start, &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "db"}})
-		plantest.CheckStates(t, scope, 10)
-	}, `Subject.Start[1]: StatefulSet.apps "db" is invalid`},
-	"a snapshot": {func(t *testing.T) {
-		subject := plantest.Strict(plantest.StatefulSets(appsv1.ParallelPodManagement))
-		noStatus := plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
-			r.Status = appsv1.StatefulSetStatus{}
-		})
-		plantest.CheckRules(t, plannertest.Mutated(subject, noStatus))
-	}, "Pod web-0: "},
+	"a history": {
+		run:  func(t *testing.T) { plantest.CheckHistories(t, neverDeletes()) },
+		want: []string{"the goal is not reached", repeatsRandom},
+	},
+	"a history after a failure": {
+		run: func(t *testing.T) {
+			t.Error("an earlier failure")
+			plantest.CheckHistories(t, afterAnnotation(panics))
+		},
+		want: []string{annotates, showsPanic, repeatsRandom},
+	},
+	"a history that does not come to rest": {
+		run:  func(t *testing.T) { plantest.CheckHistories(t, afterAnnotation(neverRests)) },
+		want: []string{annotates, `\d+ more steps`, "delete Pod", "does not come to rest", repeatsRandom},
+	},
+	"a cycle": {
+		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(neverRests)), 1000) },
+		want: []string{`"kind":"ReplicaSet"`, annotates, "these steps repeat", repeatsSearch},
+	},
+	"a panic in a state": {
+		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(panics)), 1000) },
+		want: []string{`"kind":"ReplicaSet"`, annotates, showsPanic, repeatsSearch},
+	},
+	"an invalid Start": {
+		run: func(t *testing.T) {
+			scope := plantest.Scope{Subject: plantest.ReplicaSets()}
+			scope.Start = append(scope.Start, &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "db"}})
+			plantest.CheckStates(t, scope, 10)
+		},
+		want: []string{`Subject.Start\[1\]: StatefulSet.apps "db" is invalid`},
+	},
+	"a snapshot": {
+		run: func(t *testing.T) {
+			subject := plantest.Strict(plantest.StatefulSets(appsv1.ParallelPodManagement))
+			noStatus := plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, r *workloads.Result) {
+				r.Status = appsv1.StatefulSetStatus{}
+			})
+			plantest.CheckRules(t, plannertest.Mutated(subject, noStatus))
+		},
+		want: []string{"StatefulSet web: ", repeatsRandom},
+	},
 }
 
 func TestCounterexamples(t *testing.T) {
@@ -54,22 +122,32 @@ func TestCounterexamples(t *testing.T) {
 	}
 	for name, test := range failing {
 		t.Run(name, func(t *testing.T) {
-			child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", "-rapid.shrinktime=200ms")
+			t.Parallel()
+			// Each failure has to show before the timeout, without -rapid.shrinktime.
+			child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", "-test.timeout=20s")
 			child.Env = append(os.Environ(), "PLANTEST_FAIL="+name)
-			data, err := child.CombinedOutput()
-			output := string(data)
-			t.Log(output)
-			if err == nil || !strings.Contains(output, test.want) {
-				t.Errorf("the test does not fail with %q", test.want)
-			}
-			if lines := strings.Count(output, "\n"); lines > 50 || len(output) > 5000 {
-				t.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output))
-			}
-			for _, needless := range []string{"panic", "[rapid] draw", "$ crash", "$ lose", "$ fail", "$ lag"} {
-				if strings.Contains(output, needless) {
-					t.Errorf("the output has %q", needless)
-				}
-			}
+			checkFailure(t, child, test.want...)
 		})
+	}
+}
+
+// checkFailure runs a test that has to fail with a short output, and without any fault.
+func checkFailure(t *testing.T, child *exec.Cmd, want ...string) {
+	t.Helper()
+	data, err := child.CombinedOutput()
+	output := string(data)
+	t.Log(output)
+	for _, pattern := range want {
+		if err == nil || !regexp.MustCompile(pattern).MatchString(output) {
+			t.Errorf("the test does not fail with %q", pattern)
+		}
+	}
+	if lines := strings.Count(output, "\n"); lines > 50 || len(output) > 5000 {
+		t.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output))
+	}
+	for _, needless := range []string{"goroutine ", "[rapid] draw", "fault: ", "lag: ", "$ "} {
+		if strings.Contains(output, needless) {
+			t.Errorf("the output has %q", needless)
+		}
 	}
 }

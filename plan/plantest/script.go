@@ -1,0 +1,55 @@
+package plantest
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+const scriptTitle = "The history as a script, to read and not to run:"
+
+// script tells a history to a reader: the first cluster, the numbered events with the writes of
+// the hosts, and the problem.
+type script struct {
+	lines []string
+	steps int
+}
+
+// startScript begins with the objects of Subject.Start.
+func startScript(start []plan.Object) *script {
+	s := &script{lines: []string{"the cluster at " + Epoch.Format(time.RFC3339Nano) + ", from Subject.Start"}}
+	for _, obj := range start {
+		kind, withKind := plan.KindOf(obj), generic.DeepCopy(obj)
+		withKind.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind())
+		s.note("  " + compact(withKind))
+	}
+	return s
+}
+
+// step tells an event, and what a host has written in it.
+func (s *script) step(text string, log []logged) {
+	s.steps++
+	s.note(fmt.Sprintf("%d. %s", s.steps, text))
+	for _, write := range log {
+		s.note("     " + write.String())
+	}
+}
+
+// omit counts steps without telling them.
+func (s *script) omit(steps int) {
+	s.steps += steps
+	s.note(fmt.Sprintf("... %d more steps without a fault or an edit", steps))
+}
+
+func (s *script) note(line string) { s.lines = append(s.lines, line) }
+
+// end returns the script. The problem may be nil.
+func (s *script) end(problem error) string {
+	if problem != nil {
+		s.note("=> " + strings.ReplaceAll(problem.Error(), "\n", "\n   "))
+	}
+	return strings.Join(s.lines, "\n")
+}
