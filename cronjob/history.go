@@ -8,6 +8,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -47,7 +48,8 @@ func deleteOldest(jobs []*batchv1.Job, limit int, what string, stays func(*batch
 	}
 	slices.SortStableFunc(jobs, byStartTime)
 	surplus := generic.Without(jobs[:len(jobs)-limit], stays)
-	return deleteJobs(surplus, fmt.Sprintf("%d %s Jobs exist, and the history keeps %d", len(jobs), what, limit))
+	exist := text.Phrase(len(jobs), what+" Job exists", what+" Jobs exist")
+	return deleteJobs(surplus, fmt.Sprintf("%s, and the history keeps %d", exist, limit))
 }
 
 // byStartTime orders Jobs by their start. Jobs that never started come last.

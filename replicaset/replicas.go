@@ -8,6 +8,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -48,7 +49,7 @@ func deleteSurplus(rs replicaSet, found observedPods, observed Observed) plan.Re
 	victims = plan.RetryLast(victims, observed.Undone, plan.Targets)
 
 	var deletes []plan.Action
-	reason := fmt.Sprintf("%d pods exist, %d are desired", len(found.active), rs.replicas)
+	reason := fmt.Sprintf("%s, %s desired", text.Phrase(len(found.active), "pod exists", "pods exist"), text.Phrase(rs.replicas, "is", "are"))
 	for _, pod := range victims[:min(count, rs.burst)] {
 		deletion := pods.Delete(pod, reason)
 		// The pod may match Keep by now. With a resourceVersion, the API server does not delete a

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -19,13 +20,14 @@ func waits(rs replicaSet, found observedPods, undone []plan.Undone) plan.Result 
 	}
 	desired, exist, ready, available := rs.replicas, len(found.active), int(found.ready), int(found.available)
 	if exist < desired && plan.NamespaceTerminating(undone...) {
-		wait(plan.WaitNamespace, time.Time{}, "%d of %d pods exist, and the namespace is being deleted", exist, desired)
+		wait(plan.WaitNamespace, time.Time{}, "%d of %s, and the namespace is being deleted",
+			exist, text.Phrase(desired, "pod exists", "pods exist"))
 	}
 	if ready < min(exist, desired) {
-		wait(plan.WaitPodReady, time.Time{}, "%d of %d pods are ready", ready, desired)
+		wait(plan.WaitPodReady, time.Time{}, "%d of %s ready", ready, text.Phrase(desired, "pod is", "pods are"))
 	}
 	if available < min(ready, desired) {
-		wait(plan.WaitPodAvailable, found.nextAvailable, "%d of %d pods are available", available, desired)
+		wait(plan.WaitPodAvailable, found.nextAvailable, "%d of %s available", available, text.Phrase(desired, "pod is", "pods are"))
 	}
 	return result
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -57,8 +58,8 @@ func partitionCondition(
 		return nil
 	}
 	c := &policyCondition{kind: revisions.HeldCondition, reason: revisions.PartitionReason}
-	c.message = fmt.Sprintf("The partition %s keeps %d of %d pods at ReplicaSet %q, and ReplicaSet %q gets %d.",
-		&policy.Partition, kept, d.desired, stable.Name, sets.new.Name, canary)
+	c.message = fmt.Sprintf("The partition %s keeps %d of %s at ReplicaSet %q, and ReplicaSet %q gets %d.",
+		&policy.Partition, kept, text.Count(d.desired, "pod"), stable.Name, sets.new.Name, canary)
 	most := canary
 	if policy.SurgeOnDrain {
 		most += countReplacements(d, []*appsv1.ReplicaSet{sets.new}, observed)
@@ -75,7 +76,8 @@ func partitionCondition(
 			"the partition %s keeps every pod at the old revision, so the new revision does not run: lower the partition",
 			&policy.Partition)}
 	case available < kept:
-		c.wait = plan.Wait{For: plan.WaitPodReady, Reason: fmt.Sprintf("%d of %d old pods are available", available, kept)}
+		reason := fmt.Sprintf("%d of %s available", available, text.Phrase(kept, "old pod is", "old pods are"))
+		c.wait = plan.Wait{For: plan.WaitPodReady, Reason: reason}
 	}
 	return c
 }

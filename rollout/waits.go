@@ -10,6 +10,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -45,11 +46,11 @@ func waits(
 	case sets.new != nil && isDeleted(sets.new):
 		result.Actions = append(result.Actions, waitUntilGone(sets.new))
 	case available < updated:
-		wait(plan.WaitPodReady, "%d of %d new pods are available%s",
-			available, updated, whyNotAvailable(d, sets.new, status, sets.pods))
+		wait(plan.WaitPodReady, "%d of %s available%s",
+			available, text.Phrase(updated, "new pod is", "new pods are"), whyNotAvailable(d, sets.new, status, sets.pods))
 	case isCanaryTooLarge && int(goal.stable.Status.AvailableReplicas) < replicas(goal.stable):
-		wait(plan.WaitPodReady, "pods go back to the stable revision, and %d of its %d pods are available%s",
-			goal.stable.Status.AvailableReplicas, replicas(goal.stable),
+		wait(plan.WaitPodReady, "pods go back to the stable revision, and %d of its %s available%s",
+			goal.stable.Status.AvailableReplicas, text.Phrase(replicas(goal.stable), "pod is", "pods are"),
 			whyNotAvailable(d, goal.stable, status, sets.pods))
 	default:
 		wait(plan.WaitPodGone, "all new pods are available, but other pods still run")
@@ -68,7 +69,7 @@ func whyNotAvailable(d deployment, rs *appsv1.ReplicaSet, status appsv1.Deployme
 	why := pods.WhyNotReady(rs, observed)
 	waiting := rs.Status.ReadyReplicas - rs.Status.AvailableReplicas
 	if why == "" && waiting > 0 {
-		return fmt.Sprintf(": %d are ready, but minReadySeconds (%d) has not passed", waiting, d.Spec.MinReadySeconds)
+		return fmt.Sprintf(": %s ready, but minReadySeconds (%d) has not passed", text.Phrase(waiting, "is", "are"), d.Spec.MinReadySeconds)
 	}
 	return why
 }

@@ -27,21 +27,21 @@ func TestWaits(t *testing.T) {
 		want string
 	}{
 		{d: web(3), sets: sets(set("v2 3/3/3")), want: ""},
-		{d: web(1), sets: sets(new), want: "wait: 0 of 1 new pods are available"},
+		{d: web(1), sets: sets(new), want: "wait: 0 of 1 new pod is available"},
 		{
 			d:    web(1),
 			sets: sets(new),
 			pods: pod,
-			want: "wait: 0 of 1 new pods are available: pod web-v2-a cannot be scheduled: 0/3 nodes are available",
+			want: "wait: 0 of 1 new pod is available: pod web-v2-a cannot be scheduled: 0/3 nodes are available",
 		},
-		{d: web(1), sets: sets(failing), want: "wait: 0 of 1 new pods are available: exceeded quota"},
+		{d: web(1), sets: sets(failing), want: "wait: 0 of 1 new pod is available: exceeded quota"},
 		{
 			d:    web(1),
 			sets: sets(set("v1 0/0/0", withPods(1)), set("v2 1/1/1")),
 			want: "wait: all new pods are available, but other pods still run",
 		},
 		{d: web(1, paused), sets: sets(set("v1 1/1/1")), want: "blocked: the Deployment is paused: resume it to go on"},
-		{d: web(1, paused), sets: sets(new), want: "wait: 0 of 1 new pods are available"}, // it does not have to be resumed
+		{d: web(1, paused), sets: sets(new), want: "wait: 0 of 1 new pod is available"}, // it does not have to be resumed
 		{
 			d:    web(1, recreate),
 			sets: sets(set("v1 0/0/0", terminating(1))),

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -91,7 +92,7 @@ func (s steering) waitForVeto(vetoes []plan.Action) plan.Result {
 func waitForScaling(set statefulSet, found observedPods) (waits []plan.Action) {
 	if desired := set.end - set.start; len(found.replicas) < desired {
 		wait := waitFor(plan.WaitController, set.StatefulSet,
-			"StatefulSet %s has only %d of its %d pods", set.Name, len(found.replicas), desired)
+			"StatefulSet %s has only %d of its %s", set.Name, len(found.replicas), text.Count(desired, "pod"))
 		if taken := generic.Filter(slices.Sorted(maps.Keys(found.nameConflicts)), set.inRange); len(taken) > 0 {
 			wait.Reason += fmt.Sprintf(": pod %s exists, but its metadata.ownerReferences or labels "+
 				"do not match the StatefulSet", set.podName(taken[0]))

@@ -92,7 +92,7 @@ func deleteSurplus(rc *corev1.ReplicationController, active []*corev1.Pod, undon
 	for _, pod := range active[:surplus] {
 		result.Actions = append(result.Actions, plan.Delete{
 			Object: plan.RefTo(pod),
-			Reason: fmt.Sprintf("%d pods exist, %d are desired", len(active), desired(rc)),
+			Reason: fmt.Sprintf("scale down from %d to %d", len(active), desired(rc)),
 		})
 	}
 	return result

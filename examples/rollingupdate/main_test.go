@@ -13,13 +13,13 @@ func TestRun(t *testing.T) {
     wait: 0 of 2 new pods are available: pod NAME is not ready yet
 Pod NAME becomes ready.
     update ReplicaSet default/NAME: spec.replicas 2 -> 1
-    delete Pod default/NAME: 2 pods exist, 1 are desired
+    delete Pod default/NAME: 2 pods exist, 1 is desired
     update ReplicaSet default/NAME: spec.replicas 1 -> 2
     create Pod default/NAME
     wait: 1 of 2 new pods are available: pod NAME is not ready yet
 Pod NAME becomes ready.
     update ReplicaSet default/NAME: spec.replicas 1 -> 0
-    delete Pod default/NAME: 1 pods exist, 0 are desired
+    delete Pod default/NAME: 1 pod exists, 0 are desired
 The rollout is done.
 `
 	var out strings.Builder

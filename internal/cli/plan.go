@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -140,7 +141,8 @@ func (p program) checkSaved(cluster *snapshot.Cluster, workload manifest.Item) e
 	ds, isDaemonSet := workload.Object.(*appsv1.DaemonSet)
 	switch {
 	case isDaemonSet && isUnknown("Node") && ds.Status.CurrentNumberScheduled > 0:
-		return fmt.Errorf("the status reports %d pods, but the input contains no Nodes: add nodes to kubectl get", ds.Status.CurrentNumberScheduled)
+		return fmt.Errorf("the status reports %s, but the input contains no Nodes: add nodes to kubectl get",
+			text.Count(ds.Status.CurrentNumberScheduled, "pod"))
 	case isUnknown("ControllerRevision") && len(cluster.Below(workload.Object)) > 0:
 		fmt.Fprintf(p.stderr, "warning: %s: the input contains no ControllerRevisions, so the plan may update pods that are up to date: add controllerrevisions to kubectl get\n", workload.Where)
 	}

@@ -58,17 +58,17 @@ func describe(workload plan.Ref, result workloads.Result, now time.Time) string 
 func summary(status any) string {
 	switch s := status.(type) {
 	case appsv1.DeploymentStatus:
-		return fmt.Sprintf("%d pods, %d updated, %d available", s.Replicas, s.UpdatedReplicas, s.AvailableReplicas)
+		return fmt.Sprintf("%s, %d updated, %d available", text.Count(s.Replicas, "pod"), s.UpdatedReplicas, s.AvailableReplicas)
 	case appsv1.ReplicaSetStatus:
-		return fmt.Sprintf("%d pods, %d ready", s.Replicas, s.ReadyReplicas)
+		return fmt.Sprintf("%s, %d ready", text.Count(s.Replicas, "pod"), s.ReadyReplicas)
 	case appsv1.StatefulSetStatus:
-		return fmt.Sprintf("%d pods, %d ready", s.Replicas, s.ReadyReplicas)
+		return fmt.Sprintf("%s, %d ready", text.Count(s.Replicas, "pod"), s.ReadyReplicas)
 	case appsv1.DaemonSetStatus:
-		return fmt.Sprintf("%d of %d nodes ready", s.NumberReady, s.DesiredNumberScheduled)
+		return fmt.Sprintf("%d of %s ready", s.NumberReady, text.Count(s.DesiredNumberScheduled, "node"))
 	case batchv1.JobStatus:
 		return fmt.Sprintf("%d succeeded, %d failed", s.Succeeded, s.Failed)
 	case batchv1.CronJobStatus:
-		return fmt.Sprintf("%d Jobs active", len(s.Active))
+		return text.Count(len(s.Active), "Job") + " active"
 	}
 	return ""
 }

@@ -17,9 +17,14 @@ func Plural(noun string) string {
 }
 
 // Count returns a number with its noun: "1 pod", "3 pods".
-func Count(number int, noun string) string {
-	if number != 1 {
-		noun = Plural(noun)
+func Count[N int | int32](number N, noun string) string {
+	return Phrase(number, noun, Plural(noun))
+}
+
+// Phrase returns a number with the words that agree with it: "1 pod exists", "3 pods exist".
+func Phrase[N int | int32](number N, singular, plural string) string {
+	if number == 1 {
+		return "1 " + singular
 	}
-	return fmt.Sprintf("%d %s", number, noun)
+	return fmt.Sprintf("%d %s", number, plural)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
@@ -34,7 +35,7 @@ func changeOf(o *play.Outcome) string {
 	}
 	parts = append(parts, fields...)
 	if old, next := objects.Replicas(before), objects.Replicas(o.Desired); old != next {
-		parts = append(parts, fmt.Sprintf("%d → %d replicas", old, next))
+		parts = append(parts, fmt.Sprintf("%d → %s", old, text.Count(next, "replica")))
 	}
 	return words.OneLine(words.Some(parts))
 }

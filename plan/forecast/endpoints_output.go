@@ -77,7 +77,8 @@ func (f *Forecast) drawEndpoints(b *strings.Builder, top int) (bottom int) {
 			}
 		}
 		drawCurve(b, line, y(0))
-		for i, label := range []string{"Service " + words.OneLine(t.Service.Name), fmt.Sprintf("%d to %d ready endpoints", t.Lowest(), most)} {
+		span := fmt.Sprintf("%d to %s", t.Lowest(), text.Count(most, "ready endpoint"))
+		for i, label := range []string{"Service " + words.OneLine(t.Service.Name), span} {
 			fmt.Fprintf(b, `<text x="%d" y="%d" text-anchor="end">%s</text>`+"\n", chartLeft-8, top+14+i*16, text.XML(fmt.Sprintf("%.28s", label)))
 		}
 		top += height + space

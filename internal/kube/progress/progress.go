@@ -1,4 +1,5 @@
-// Package progress says how far a rollout is, as "kubectl rollout status" does.
+// Package progress says how far a rollout is, as "kubectl rollout status" does. A sentence that
+// kubectl has stays as it is there, even "1 pods", since scripts look for it.
 package progress
 
 import (
@@ -13,6 +14,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -67,10 +69,11 @@ func replicaSetStatus(rs *appsv1.ReplicaSet) Status {
 	case status.ObservedGeneration < rs.Generation:
 		return waitingFor("replica set spec update to be observed")
 	case status.Replicas != desired || status.AvailableReplicas < desired:
-		return unfinished(fmt.Sprintf("replica set %q", rs.Name), "%d pods exist and %d are available, %d are desired",
-			status.Replicas, status.AvailableReplicas, desired)
+		return unfinished(fmt.Sprintf("replica set %q", rs.Name), "%s and %s available, %s desired",
+			text.Phrase(status.Replicas, "pod exists", "pods exist"),
+			text.Phrase(status.AvailableReplicas, "is", "are"), text.Phrase(desired, "is", "are"))
 	}
-	return done("replica set %q has %d available pods", rs.Name, desired)
+	return done("replica set %q has %s", rs.Name, text.Count(desired, "available pod"))
 }
 
 func deploymentStatus(d *appsv1.Deployment) Status {
@@ -123,7 +126,7 @@ func statefulSetStatus(sts *appsv1.StatefulSet) Status {
 		return waitingFor("%d pods to be ready", replicas-status.ReadyReplicas)
 	case status.Replicas > replicas && slices.ContainsFunc(status.Conditions, isHeld):
 		// kubectl does not wait for a scale-down, but this one does not end by itself.
-		return waitingFor("%d surplus pods to be deleted, which the policy holds", status.Replicas-replicas)
+		return waitingFor("%s to be deleted, which the policy holds", text.Count(status.Replicas-replicas, "surplus pod"))
 	case strategy.Type == "" || strategy.RollingUpdate != nil:
 		if strategy.RollingUpdate != nil {
 			replicas -= generic.Deref(strategy.RollingUpdate.Partition, 0)
@@ -165,5 +168,5 @@ func jobStatus(job *batchv1.Job) Status {
 			return done("job %q is complete", job.Name)
 		}
 	}
-	return unfinished(fmt.Sprintf("job %q", job.Name), "%d pods have succeeded", job.Status.Succeeded)
+	return unfinished(fmt.Sprintf("job %q", job.Name), "%s succeeded", text.Phrase(job.Status.Succeeded, "pod has", "pods have"))
 }

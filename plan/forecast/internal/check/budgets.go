@@ -39,7 +39,7 @@ func checkBudgets(s *state) (found finding.List) {
 			if status.ExpectedPods > 0 && status.DesiredHealthy >= status.ExpectedPods && slices.ContainsFunc(selected, isDrained) {
 				found.Add(finding.Warning, reasons.BudgetBlocksDrains, plan.RefTo(budget),
 					"the budget selects %s and requires %d to stay available, so it allows no eviction. A node with such a pod cannot be drained",
-					text.Count(int(status.ExpectedPods), "pod"), status.DesiredHealthy)
+					text.Count(status.ExpectedPods, "pod"), status.DesiredHealthy)
 			}
 		}
 	}

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -67,10 +66,7 @@ func belowMinimum(m *play.Outcome, minimum *intstr.IntOrString) (found finding.L
 	if least := leastAvailable(m, minimum); least == 0 || m.Keeps(least) {
 		return nil
 	}
-	pods := fmt.Sprintf("%d pods are", m.Lowest)
-	if m.Lowest == 1 {
-		pods = "1 pod is"
-	}
+	pods := text.Phrase(m.Lowest, "pod is", "pods are")
 	found.Add(finding.Failure, reasons.MinAvailableViolated, m.Ref, "only %s available at the lowest point, but --min-available is %s", pods, minimum)
 	return found
 }

@@ -111,7 +111,8 @@ func checkObjects(p *change) finding.List {
 		if world.IsWorkload(scaler.Target) {
 			doubt = "the input does not contain it"
 		}
-		found.NotChecked("how %s changes (%s). Its autoscaler will set between %d and %d replicas", scaler.Target, doubt, scaler.Least, scaler.Most)
+		found.NotChecked("how %s changes (%s). Its autoscaler will set between %d and %s",
+			scaler.Target, doubt, scaler.Least, text.Count(scaler.Most, "replica"))
 	}
 	return found
 }

@@ -132,10 +132,11 @@ func checkReplicas(p *change) (found finding.List) {
 		case !isSet && m.Write.Previous != nil && world.ValueAt(m.Write.Previous, "spec.replicas") == nil:
 			continue // the tool creates or replaces the workload in every release
 		case scaler != nil:
-			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %d pods to %d, until %s scales it again",
-				cause, before, after, scaler.Ref)
+			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %s to %d, until %s scales it again",
+				cause, text.Count(before, "pod"), after, scaler.Ref)
 		case !isSet:
-			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %d pods to %d", cause, before, after)
+			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %s to %d",
+				cause, text.Count(before, "pod"), after)
 		}
 	}
 	return found

@@ -17,6 +17,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/learn"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/timeline"
@@ -243,7 +244,7 @@ func (s *scene) noteAutoscaler(m *member) {
 		return
 	}
 	if replicas := objects.Replicas(m.Desired); replicas != 0 && replicas != objects.Replicas(m.Before()) {
-		m.assume("how %s will scale %s after the change (the load is not simulated). The autoscaler will set between %d and %d replicas",
-			scaler.Ref, m.Ref, scaler.Least, scaler.Most)
+		m.assume("how %s will scale %s after the change (the load is not simulated). The autoscaler will set between %d and %s",
+			scaler.Ref, m.Ref, scaler.Least, text.Count(scaler.Most, "replica"))
 	}
 }

@@ -49,7 +49,7 @@ func (h *History) ForgetPods() { h.podEvents = nil }
 func (h *History) TellPods() {
 	const most = 6
 	if events := h.podEvents; len(events) > most {
-		h.Tell("  pods: %s, and %d more changes", strings.Join(events[:most], ", "), len(events)-most)
+		h.Tell("  pods: %s, and %d more", strings.Join(events[:most], ", "), len(events)-most)
 	} else if len(events) > 0 {
 		h.Tell("  pods: %s", strings.Join(events, ", "))
 	}
