@@ -1,6 +1,7 @@
 package rollout_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -183,6 +185,16 @@ func (s *simulation) loseImage(image string) {
 		if imageOf(&pod.Spec) == image {
 			pod.Spec.NodeSelector = map[string]string{"has-the-image": "yes"}
 		}
+	})
+}
+
+// refusePods lets admission refuse the pods of an image, as if their ServiceAccount were gone.
+func (s *simulation) refusePods(image string) {
+	s.OnNew(func(obj plan.Object) error {
+		if pod, isPod := obj.(*corev1.Pod); isPod && imageOf(&pod.Spec) == image {
+			return apierrors.NewForbidden(corev1.Resource("pods"), pod.Name, errors.New("the ServiceAccount is gone"))
+		}
+		return nil
 	})
 }
 
