@@ -103,7 +103,9 @@ func (m *model) judgeCost(o objects, lost podSet, i int) podSet {
 	onlyReboots := pod.phase == isRebooting && !pod.cannotRecover
 	strandsLostPod := !onlyReboots && lost&o.where(func(j int, _ modelPod) bool { return m.isStranded(o, j) }) != 0
 	isExcused := pod.isBroken && (strandsLostPod || o.where(seemsSteady) != 0)
-	if pod.isViable() && !isExcused && o.inRange(i) && releases[o.sets[i/slots].template].NeverWorks() {
+	// A pod of an earlier bad release has never been ready, so its deletion loses nothing more.
+	isAttempt := pod.template != m.from && slices.Contains([]int8{neverReady, hookHangs, breaksSidecar}, pod.template)
+	if pod.isViable() && !isAttempt && !isExcused && o.inRange(i) && releases[o.sets[i/slots].template].NeverWorks() {
 		lost |= 1 << i
 		leaders := o.where(func(j int, other modelPod) bool { return j != i && other.leads && o.isOutdated(j) })
 		m.require("SteerBadRelease", m.fitsBudget(lost&^leaders), "a bad release costs too many pods")

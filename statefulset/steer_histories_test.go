@@ -416,3 +416,11 @@ func TestSteerCannotSeeACrashOnALostNode(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// In this history, a second bad release replaces pods that the first one has left never ready.
+func TestSteerLosesNothingWithAnEarlierAttempt(t *testing.T) {
+	var healthy steerBug
+	if err := playSteering(t, 88100297, healthy).Err(); err != nil {
+		t.Error(err)
+	}
+}
