@@ -12,7 +12,8 @@
 # Auto-sync starts no second sync, so it skips the revert, and the commit that ends the pause. Run
 # "argocd app terminate-op APP" then. To end each sync after 15 minutes, set
 # controller.sync.timeout.seconds: "900" in the ConfigMap argocd-cmd-params-cm, and restart the
-# application controller. That needs Argo CD 2.14, and applies to all applications.
+# application controller. That applies to all applications, and needs Argo CD 3.2: earlier versions
+# try a sync again when it has timed out.
 #
 # A test runs the scripts with gopher-lua. No test runs Argo CD: this comment follows its source.
 data:

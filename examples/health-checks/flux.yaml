@@ -12,7 +12,7 @@
 # release, or the end of a pause, can take as long as the timeout. To prevent that, start
 # kustomize-controller (1.7 or later) or helm-controller with
 # --feature-gates=CancelHealthCheckOnNewRevision=true. For helm-controller, Flux recommends the gate
-# DefaultToRetryOnFailure with it.
+# DefaultToRetryOnFailure with it, which needs version 1.5.2.
 #
 # A test runs the expressions with cel-go. No test runs Flux: this comment follows its source.
 spec:
