@@ -59,7 +59,7 @@ type Controller[T client.Object] struct {
 	// a change would abandon running pods or their claims, the controller writes nothing for the
 	// object, and records the event Invalid. If a new pod template is invalid or keeps changing, the
 	// controller holds only the update, and records the event UpdateHeld. Lost pods then return, and
-	// scaling works. "What the controller checks" in docs/embedding.md has the details.
+	// scaling works, except from 0. "What the controller checks" in docs/embedding.md has the details.
 	Workload func(T) plan.Object
 	// SetStatus puts the status of the planned workload into the object. It is easiest to keep the
 	// whole status. A part of the status is enough for a ReplicaSet or a DaemonSet. The other

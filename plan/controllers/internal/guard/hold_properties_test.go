@@ -21,28 +21,54 @@ var histories = flag.Uint64("histories", 8, "how many random histories of a hold
 // A hold replaces no running pod, each lost pod returns, and scaling up works. The hold begins in
 // the middle of a rollout, because only then does the stored template alone still replace pods.
 func TestHoldInHistories(t *testing.T) {
+	playHistories(t, kindsWithRevisions, func(h *history, heldStrategy func(plan.Object)) {
+		h.beginHold(heldStrategy)
+		h.playEvents()
+		h.expectAllPods()
+	})
+}
+
+// A workload that is stopped before or during a hold gets no pod until the hold ends.
+func TestStopInHistories(t *testing.T) {
+	playHistories(t, []string{"StatefulSet", "Deployment"}, func(h *history, heldStrategy func(plan.Object)) {
+		if isStoppedFirst := pick(h, true, false); isStoppedFirst {
+			h.stop()
+			h.editWhileStopped()
+			h.beginHold(heldStrategy, inSpec(`"replicas": 3`))
+		} else {
+			h.beginHold(heldStrategy)
+			h.stop()
+			h.edit(inSpec(`"replicas": 3`))
+		}
+		h.playEvents()
+		h.edit(image("v2"), inSpec(`"replicas": 3`))
+		h.isStopped = false
+		h.run(3 * time.Second)
+		h.expectAllPods()
+	})
+}
+
+// playHistories begins a rollout with each strategy and seed, and then calls play.
+func playHistories(t *testing.T, kinds []string, play func(h *history, heldStrategy func(plan.Object))) {
 	surge := inSpec(`"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 2, "maxUnavailable": 0}}`)
 	noSurge := inSpec(`"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 2}}`)
 	rolling := func(maxSurge, maxUnavailable int) func(plan.Object) {
 		const fields = `"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": %d, "maxUnavailable": %d}}`
 		return inSpec(fmt.Sprintf(fields, maxSurge, maxUnavailable))
 	}
-	for kind, strategies := range map[string]edits{
+	strategiesOf := map[string]edits{
 		"StatefulSet": {partition(0), partition(1), strategy("Recreate"), strategy("OnDelete")},
 		"DaemonSet":   {surge, noSurge, strategy("OnDelete")},
 		"Deployment":  {rolling(1, 0), rolling(0, 1), rolling(3, 3), inSpec(`"strategy": {"type": "Recreate", "rollingUpdate": null}`)},
-	} {
+	}
+	for _, kind := range kinds {
+		strategies := strategiesOf[kind]
 		for i, first := range strategies {
 			for seed := range *histories {
 				onCluster(t, fmt.Sprintf("%s/strategy %d/seed %d", kind, i, seed), kind, func(c *cluster) {
 					h := &history{cluster: c, Rand: rand.New(rand.NewPCG(seed, uint64(i)))}
 					h.beginRollout(first)
-					h.beginHold(strategies[int(seed)%len(strategies)])
-					for range 8 {
-						h.randomEvent()
-						h.planAndCheck()
-					}
-					h.expectAllPods()
+					play(h, strategies[int(seed)%len(strategies)])
 				})
 			}
 		}
@@ -54,6 +80,7 @@ type history struct {
 	*cluster
 	*rand.Rand
 	isOrdered bool // a pod that is not ready keeps the next ones from being created
+	isStopped bool
 }
 
 func pick[T any](h *history, values ...T) T { return values[h.IntN(len(values))] }
@@ -87,11 +114,11 @@ func (h *history) beginRollout(strategy func(plan.Object)) {
 	}
 }
 
-// beginHold makes one of the mistakes that hold an update. The same edit sets the strategy.
-func (h *history) beginHold(strategy func(plan.Object)) {
+// beginHold makes one of the mistakes that hold an update. The same edit has further changes.
+func (h *history) beginHold(changes ...func(plan.Object)) {
 	mistake := pick(h, "typo", "refused", "clock")
 	h.Logf("ordered: %v, mistake: %s, pods: %s", h.isOrdered, mistake, h.describePods())
-	h.edit(strategy, image(mistake))
+	h.edit(append(changes, image(mistake))...)
 	if h.isOnDelete() && mistake == "clock" { // that is no mistake
 		h.edit(image("typo"))
 	}
@@ -108,6 +135,31 @@ func (h *history) isOnDelete() bool {
 		return workload.Spec.UpdateStrategy.Type == appsv1.OnDeleteDaemonSetStrategyType
 	}
 	return false
+}
+
+// stop scales to 0, and waits until all pods are gone.
+func (h *history) stop() {
+	h.Logf("stop, pods: %s", h.describePods())
+	h.edit(inSpec(`"replicas": 0`))
+	h.run(10 * time.Second)
+	h.expect("after the stop", "")
+	h.isStopped = true
+}
+
+// editWhileStopped may roll back, or store a further template.
+func (h *history) editWhileStopped() {
+	if name := pick(h, "", "", "v1", "v3"); name != "" {
+		h.Logf("the stopped workload gets the image %s", name)
+		h.edit(image(name))
+		h.run(3 * time.Second)
+	}
+}
+
+func (h *history) playEvents() {
+	for range 8 {
+		h.randomEvent()
+		h.planAndCheck()
+	}
 }
 
 func (h *history) randomEvent() {
@@ -138,7 +190,10 @@ func (h *history) planAndCheck() {
 	remaining := map[types.UID]bool{}
 	for _, pod := range h.runningPods() {
 		remaining[pod.UID] = true
-		if !slices.Contains([]string{"v1", "v2", "bad"}, pod.Spec.Containers[0].Image) {
+		if h.isStopped {
+			h.Fatalf("the hold starts a stopped workload: %s", h.describePods())
+		}
+		if !slices.Contains([]string{"v1", "v2", "v3", "bad"}, pod.Spec.Containers[0].Image) {
 			h.Fatalf("%s has the held template: %s", pod.Name, h.describePods())
 		}
 	}
