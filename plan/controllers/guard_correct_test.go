@@ -45,6 +45,7 @@ var correctOperators = map[string]struct {
 	"a burst of certificates":            {"StatefulSet", certificateBurst},
 	"a slow Workload":                    {"StatefulSet", slowWorkload},
 	"an upgrade in five steps":           {"StatefulSet", upgradeInSteps},
+	"three steps for all replicas":       {"StatefulSet", stepsReachAllPods},
 	"a part of the status":               {"StatefulSet", partOfTheStatus},
 	"the only pod is relabeled":          {"ReplicaSet", relabeledOnlyPod},
 	"a random token":                     {"ReplicaSet", randomToken},
@@ -54,6 +55,8 @@ var correctOperators = map[string]struct {
 	"a list of peers":                    {"Deployment", peersFromReplicas},
 	"a token after an outage":            {"Deployment", tokenAfterOutage},
 	"six attempts at a configuration":    {"Deployment", attemptsAtConfiguration},
+	"three steps for all pods":           {"Deployment", stepsReachAllPods},
+	"three steps for all nodes":          {"DaemonSet", stepsReachAllPods},
 	"a sick node":                        {"DaemonSet", sickNode},
 	"a volume for each node":             {"DaemonSet", volumeFromWrapper},
 	"a setting for the cluster's size":   {"DaemonSet", sizeFromStatus},
@@ -541,6 +544,29 @@ func upgradeInSteps(o *operator) {
 	o.scene = func() {
 		o.patch(o.db, `{"spec": {"changed": true}}`)
 		o.await("the last step", func() bool { return o.podsWith(lastStep) == 1 })
+	}
+}
+
+// An upgrade goes on in SetStatus, as docs/embedding.md advises. No step begins before the last one
+// has reached all pods.
+func stepsReachAllPods(o *operator) {
+	next := map[string]string{"": "prepare", "prepare": "migrate", "migrate": "finish"}
+	stepOf := func(s *store) string { step, _ := s.Status["step"].(string); return step }
+	o.inWorkload(func(s *store, workload plan.Object) { setArgument(workload, stepOf(s)) })
+	o.inStatus(func(s *store, isDone bool) {
+		step := stepOf(s)
+		if !isDone || !s.Spec.Changed || next[step] == "" {
+			return
+		}
+		if reached := o.podsWith(step); reached < int(s.Spec.Replicas) {
+			o.t.Errorf("the step %q ends with %d of %d pods", step, reached, s.Spec.Replicas)
+		}
+		s.Status["step"] = next[step]
+	})
+	o.scene = func() {
+		o.patch(o.db, `{"spec": {"changed": true}}`)
+		o.argument = func() string { return "finish" }
+		o.awaitStore("the last step")
 	}
 }
 
