@@ -15,6 +15,12 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
+// When you change the simulation, a step must cost only what it changes. A component looks at its
+// objects with visit or unsettled, and says which of them are settled. If its answer for an object
+// depends on other objects, add a function to this file that puts the object back on the agenda. The
+// order of the writes must stay, since saved sessions contain generated names. "go test
+// ./internal/promise" checks that.
+
 // agenda has the objects that a component has to look at, by kind. An object leaves the agenda when
 // the component finds it settled, and comes back when it is written. Of a kind without an entry,
 // all objects are on the agenda.

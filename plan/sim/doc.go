@@ -74,11 +74,4 @@
 //
 // The simulated kubelet also runs no probes and no hooks, records no events, and waits for each
 // claim of a pod, even if no container mounts it.
-//
-// # Change the simulation
-//
-// A step must cost only what it changes. A component looks at its objects with visit or unsettled,
-// and says which of them are settled. If its answer for an object depends on other objects, add a
-// function to agenda.go that puts the object back on the agenda. The order of the writes must stay,
-// since saved sessions contain generated names. "go test ./internal/promise" checks that.
 package sim

@@ -23,15 +23,4 @@
 //	GetPodFromTemplate                  workloads.NewPod
 //	ComputeHash, NewControllerRevision  workloads.NewRevision
 //	RollbackerFor, ObjectRestarterFn    workloads.Undo, workloads.Restart
-//
-// # Add a policy to this project
-//
-// Add a field to the Policy of the planner, with a JSON name and a comparable type. The annotation,
-// --policy and all hosts then know it. Validate it in validate.go under the path "policy.", put its
-// edge cases into the comment of the field, and add a row to docs/policies.md.
-//
-// If the policy stops a rollout, return a Wait and set a condition, since "why" may not know the
-// policy. If it protects pods, add it to the function cautious in annotation.go. If a policy of
-// StatefulSets leaves the order of an update alone, add it to hasUsualOrder in package statefulset.
-// Give the policy a scope of the model checker and a mutant, as replicaset/keep_test.go does.
 package workloads
