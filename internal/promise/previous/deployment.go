@@ -1,13 +1,16 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -73,6 +76,12 @@ func (h *history) deploymentEvents() []event {
 		{"pause, and roll back to", 1, func() string { return pause(true) + rollBack.happen() }},
 		{"lose the image", 2, func() string { return h.loseImage(pick(h, "v1", "v2")) }},
 		{"roll back to a lost image", 2, func() string { h.loseImage("v1"); return rollBack.happen() }},
+		{"roll back to refused pods", 1, func() string {
+			h.refusePods("v1")
+			rolledBack := rollBack.happen()
+			h.pass(pick(h, 0, 15*minute)) // beyond the progress deadline, or not
+			return rolledBack
+		}},
 		{"cordon", 2, h.cordon},
 		{"a new pod flaps", 2, h.flap},
 	}
@@ -87,6 +96,17 @@ func (h *history) loseImage(image string) string {
 		}
 	})
 	return " " + image
+}
+
+// refusePods lets admission refuse the new pods of an image.
+func (h *history) refusePods(image string) {
+	h.addTrait("with refused pods of " + image)
+	h.OnNew(func(obj plan.Object) error {
+		if pod, isPod := obj.(*corev1.Pod); isPod && imageOf(pod) == image {
+			return apierrors.NewForbidden(corev1.Resource("pods"), pod.Name, errors.New("the ServiceAccount is gone"))
+		}
+		return nil
+	})
 }
 
 func (h *history) cordon() string {
