@@ -12,6 +12,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
+	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 	"github.com/kubeplan/kubeplan/rollout"
 )
 
@@ -25,7 +26,7 @@ func Impact(cluster *subject.Cluster, workload plan.Object) string {
 	case serving > desired:
 		return fmt.Sprintf("%d pods are serving, and the desired number is %d", serving, desired)
 	}
-	return fmt.Sprintf("%d of %d pods are serving", serving, desired)
+	return words.PodsAre(serving, desired, "serving")
 }
 
 // serving counts the pods of all revisions that get traffic. If pods are missing from the input,

@@ -51,7 +51,7 @@ func explainHalt(w Workload, d *appsv1.Deployment) *finding.Finding {
 		return nil
 	}
 	desired := objects.Replicas(d)
-	state := fmt.Sprintf("%d of %d pods are updated", d.Status.UpdatedReplicas, desired)
+	state := words.PodsAre(d.Status.UpdatedReplicas, desired, "updated")
 	found := &finding.Finding{Reason: reasons.RolloutHeld, State: state, Detail: words.Reported(halt.Message)}
 	switch {
 	case halt.Type == revisions.AbortedCondition:
@@ -89,7 +89,7 @@ func explainHalt(w Workload, d *appsv1.Deployment) *finding.Finding {
 			With("lower the partition in the annotation %s", revisions.PolicyAnnotation)
 	case d.Status.AvailableReplicas < desired:
 		return finding.Plain(finding.OnItsWay,
-			fmt.Sprintf("%d of %d pods are available", d.Status.AvailableReplicas, desired))
+			words.PodsAre(d.Status.AvailableReplicas, desired, "available"))
 	default: // as for the partition of a StatefulSet
 		return finding.Plain(finding.Done, fmt.Sprintf("%s is held at its partition: %s", w.name(), state))
 	}

@@ -61,7 +61,7 @@ func deploymentProgress(cluster *subject.Cluster, d *appsv1.Deployment, wait pla
 	case wait.For == plan.WaitPerson && d.Spec.Paused:
 		state = "the Deployment is paused"
 	case wait.For == plan.WaitPerson, wait.For == plan.WaitPodReady, wait.For == plan.WaitPodScheduled:
-		state = fmt.Sprintf("%d of %d new pods are available", status.AvailableReplicas, desired)
+		state = fmt.Sprintf("%d of %s available", status.AvailableReplicas, text.Phrase(desired, "new pod is", "new pods are"))
 	case wait.For == plan.WaitPodGone && isRecreated && hasNoNewPods && desired > 0:
 		state = "old pods still run. With the strategy Recreate, new pods start only after all old pods are gone"
 	}
@@ -84,15 +84,14 @@ func statefulSetProgress(cluster *subject.Cluster, sts *appsv1.StatefulSet, wait
 	if surplus := len(all) - len(staying); ready == desired && surplus > 0 {
 		return "the StatefulSet still has to remove " + text.Count(surplus, "pod")
 	}
-	return fmt.Sprintf("%d of %d pods are ready", ready, desired)
+	return words.PodsAre(ready, desired, "ready")
 }
 
 func daemonSetProgress(cluster *subject.Cluster, ds *appsv1.DaemonSet, wait plan.Wait) string {
 	pod, isPod := cluster.Get(wait.Object).(*corev1.Pod)
 	switch {
 	case !isUpdated(ds):
-		return fmt.Sprintf("%d of %d pods are updated",
-			ds.Status.UpdatedNumberScheduled, ds.Status.DesiredNumberScheduled)
+		return words.PodsAre(ds.Status.UpdatedNumberScheduled, ds.Status.DesiredNumberScheduled, "updated")
 	case wait.For == plan.WaitPerson:
 		return ""
 	case isPod && wait.For == plan.WaitPodScheduled:

@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,6 +17,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
+	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -68,7 +68,7 @@ func explainFleetSteering(cluster *subject.Cluster, ds *appsv1.DaemonSet) *findi
 	}
 	found := cmp.Or(whyFleetNotSteered(ds), s.explain())
 	if found != nil {
-		found.State = fmt.Sprintf("%d of %d pods are outdated", len(outdated), len(all))
+		found.State = words.PodsAre(len(outdated), len(all), "outdated")
 	}
 	return found
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -146,7 +147,8 @@ func (s Path) ExplainEndpoints() *finding.Finding {
 	}
 	impact := ""
 	if len(s.Selected) > 0 {
-		impact = fmt.Sprintf("%d of %d selected pods are ready endpoints", ready, len(s.Selected))
+		impact = fmt.Sprintf("%d of %s", ready,
+			text.Phrase(len(s.Selected), "selected pod is a ready endpoint", "selected pods are ready endpoints"))
 	}
 	var found *finding.Finding
 	if serving > 0 {

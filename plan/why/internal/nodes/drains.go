@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -118,8 +119,8 @@ func explainEviction(cluster *subject.Cluster, pod *corev1.Pod, refusal *schedul
 		return found
 	}
 	status := &budget.Status
-	found.Statement = fmt.Sprintf("%s. The budget requires %d of %d pods to be ready, and %d%sready",
-		waits, status.DesiredHealthy, status.ExpectedPods, status.CurrentHealthy,
+	found.Statement = fmt.Sprintf("%s. The budget requires %d of %s to be ready, and %d%sready",
+		waits, status.DesiredHealthy, text.Count(status.ExpectedPods, "pod"), status.CurrentHealthy,
 		words.IsOrAre(int(status.CurrentHealthy)))
 	if status.DesiredHealthy < status.ExpectedPods { // with all pods ready, it would allow an eviction
 		var cause *finding.Finding

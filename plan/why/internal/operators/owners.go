@@ -222,10 +222,11 @@ func lackingPods(cluster *subject.Cluster, owner plan.Object, parts []plan.Objec
 		return workloads.Replicas(part) != nil
 	}):
 	case isCounted && ready < desired:
-		return fmt.Sprintf("%s reports that %d of %d replicas are ready. The input lacks the pods that would show the cause", name, ready, desired)
+		return fmt.Sprintf("%s reports that %d of %s ready. The input lacks the pods that would show the cause",
+			name, ready, text.Phrase(int(desired), "replica is", "replicas are"))
 	case !isCounted && (known > 0 || !health.IsReady(owner)):
-		return fmt.Sprintf("the state of %s is unknown, because the input has only %d of its %d pods",
-			name, known, desired)
+		return fmt.Sprintf("the state of %s is unknown, because the input has only %d of its %s",
+			name, known, text.Count(int(desired), "pod"))
 	}
 	return ""
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -131,8 +132,8 @@ func (p pendingPod) whyNoRoom(o obstacle) finding.Finding {
 		}
 		if len(o.nodes) > 0 && !o.nodes[0].Status.Allocatable.Pods().IsZero() &&
 			!slices.ContainsFunc(o.nodes, differs) {
-			found.Cause = fmt.Sprintf("%s%sat the limit of %s pods",
-				where, words.IsOrAre(o.count), o.nodes[0].Status.Allocatable.Pods())
+			found.Cause = fmt.Sprintf("%s%sat the limit of %s",
+				where, words.IsOrAre(o.count), text.Count(int(o.nodes[0].Status.Allocatable.Pods().Value()), "pod"))
 		}
 		found.Fixes[0].Note = "remove pods, or raise maxPods of the kubelet"
 		return found

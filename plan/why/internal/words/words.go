@@ -104,6 +104,11 @@ func IsOrAre(count int) string {
 	return " are "
 }
 
+// PodsAre counts some of all pods: "2 of 3 pods are ready", "0 of 1 pod is ready".
+func PodsAre[N, M int | int32](some N, all M, state string) string {
+	return fmt.Sprintf("%d of %s %s", some, text.Phrase(all, "pod is", "pods are"), state)
+}
+
 // List joins the first three items, and counts the others.
 func List(items []string) string {
 	if len(items) > 3 {
