@@ -53,6 +53,20 @@ func whyBetweenCrashes(p subject.Pod, status corev1.ContainerStatus) *finding.Fi
 	return found
 }
 
+// worksAgain reports whether a container is ready after a crash, and is not known to keep crashing.
+func worksAgain(p subject.Pod) bool {
+	status := p.ContainerStatus()
+	return status.Ready && status.LastTerminationState.Terminated != nil && !isInCrashLoop(p, status) && !restartsOften(p, status)
+}
+
+// tense chooses the words for a crash: it is in the past if the container works again.
+func tense(p subject.Pod, present, past string) string {
+	if worksAgain(p) {
+		return past
+	}
+	return present
+}
+
 // whyBackingOff is for a container that crashes, and of which no exit code is left.
 func whyBackingOff(p subject.Pod) *finding.Finding {
 	found := &finding.Finding{
@@ -77,7 +91,7 @@ func crashTerm(p subject.Pod, status corev1.ContainerStatus, crash *corev1.Conta
 		return crash.Reason
 	case waiting != nil && waiting.Reason != "":
 		return waiting.Reason
-	case status.RestartCount > 1 && pods.IsActive(p.Pod) && !pods.IsLost(crash): // it is between two back-offs
+	case status.RestartCount > 1 && pods.IsActive(p.Pod) && !pods.IsLost(crash) && !worksAgain(p): // it is between two back-offs
 		return "CrashLoopBackOff"
 	}
 	return ""

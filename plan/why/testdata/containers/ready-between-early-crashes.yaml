@@ -3,7 +3,7 @@
 # state: on its way
 # reason: CrashLoopBackOff
 # blames: pod/web-a
-# first: exits with code 1
+# first: exited with code 1
 apiVersion: v1
 kind: List
 items:

@@ -3,7 +3,7 @@
 # state: done
 # reason: ContainerRestarts
 # blames: pod/web-a
-# first: exits with code 2; restarted 4 times
+# first: exited with code 2; restarted 4 times
 apiVersion: v1
 kind: List
 items:
