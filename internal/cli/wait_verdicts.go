@@ -8,6 +8,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/cli/grace"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
@@ -121,6 +122,9 @@ func (w *waiter) readNamespace(r *awaitedRollout, readings map[string]*reading, 
 	if err != nil {
 		w.nextRead[namespace] = w.now().Add(maxPause)
 		return nil, err
+	}
+	if hasFailed(r.object) && stalled < reasons.Settling { // only the age of the cause may delay the verdict
+		stalled = 0
 	}
 	pause := max(minPause, stalled/4, time.Duration(len(cluster.List("", "")))*pausePerObject)
 	w.nextRead[namespace] = w.now().Add(min(pause, maxPause))

@@ -94,10 +94,8 @@ func someOf(names []string) string {
 }
 
 func lineFor(name string, answer why.Answer) string {
-	label := map[why.State]string{why.OnItsWay: "on its way: ", why.Done: "note: "}[answer.State]
-	if answer.Unknown {
-		label = "unknown: "
-	}
+	heading, _, _ := strings.Cut(answer.String(), ":") // such as "On its way", or "Blocked for 20s"
+	label := map[why.State]string{why.OnItsWay: strings.ToLower(heading) + ": ", why.Done: "note: "}[answer.State]
 	line := name + ": " + label + answer.Summary
 	if answer.Impact != "" {
 		line += ". " + answer.Impact

@@ -176,3 +176,21 @@ $`)
 		t.Errorf("exit %d\n%s", status, stdout)
 	}
 }
+
+// TestWhyYoungCause: the list shows the age of a cause, and the exit status says whether it is stuck.
+func TestWhyYoungCause(t *testing.T) {
+	const from = "--from ../../plan/why/testdata/scheduling/gate-is-removed.yaml"
+	for _, c := range []struct {
+		args, says string
+		exit       int
+	}{
+		{args: "why", says: "deploy/app: blocked for 16s: the scheduling gate"},
+		{args: "why deploy/app -o json", says: `"state":"OnItsWay","reason":"SchedulingGated"`},
+		{args: "why --now 2026-12-29T14:42:58Z", says: "deploy/app: the scheduling gate", exit: exitFound},
+	} {
+		p, stdout, stderr := newProgram("")
+		if exit := p.run(strings.Fields(c.args + " -n app " + from)); exit != c.exit || !strings.Contains(stdout.String(), c.says) {
+			t.Errorf("%s: exit %d, want %d and %q:\n%s%s", c.args, exit, c.exit, c.says, stdout, stderr)
+		}
+	}
+}

@@ -43,6 +43,8 @@ If a cause keeps a workload stuck, 'wait' goes on for at least %s, with these ex
 | Period | Causes |
 |---|---|
 %s
+The causes in bold are certain: 'why' calls them "Stuck" at once.
+
 ## Findings
 
 | Reason | Meaning | Usual fix | Severity |
@@ -69,7 +71,11 @@ func TestPage(t *testing.T) {
 			findings += row + " " + entry.Severities + " |\n"
 		}
 		if period := grace.Period(name); period != usual {
-			exceptions[period] = append(exceptions[period], "`"+string(name)+"`")
+			shown := "`" + string(name) + "`"
+			if slices.Contains(reasons.Certain, name) {
+				shown = "**" + shown + "**"
+			}
+			exceptions[period] = append(exceptions[period], shown)
 		}
 	}
 	for _, period := range slices.Sorted(maps.Keys(exceptions)) {

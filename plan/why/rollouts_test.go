@@ -41,7 +41,7 @@ type recordedChange struct {
 // TestRollouts asks at each second in which a recorded workload has changed, and at each fifth
 // second between them. A healthy workload is never Stuck, and is Done in the end. A failing one
 // shows its cause within 30 seconds of the first failure, is never plain Done after that, and is
-// Stuck in the end.
+// Stuck within two minutes. Only a certain cause is Stuck in the first 80 seconds after that.
 func TestRollouts(t *testing.T) {
 	files, _ := filepath.Glob("testdata/rollouts/*.jsonl")
 	if len(files) < 18 {
@@ -55,7 +55,7 @@ func TestRollouts(t *testing.T) {
 func (r recordedRollout) check(t *testing.T) {
 	ref := find(t, r.moments[len(r.moments)-1], r.Workload)
 	var answer Answer
-	var failed, explained time.Time
+	var failed, explained, stuck time.Time
 	for _, cluster := range r.moments {
 		if cluster.Find(ref) == nil {
 			continue
@@ -68,6 +68,9 @@ func (r recordedRollout) check(t *testing.T) {
 		}
 		if !failed.IsZero() && explained.IsZero() && answer.Reason == r.Cause {
 			explained = now
+		}
+		if stuck.IsZero() && answer.State == Stuck {
+			stuck = now
 		}
 		if answer.State == before.State && answer.Reason == before.Reason {
 			continue
@@ -85,6 +88,14 @@ func (r recordedRollout) check(t *testing.T) {
 		t.Errorf("in the end: %s", answer)
 	case r.Cause != "" && (explained.IsZero() || explained.Sub(failed) > 30*time.Second):
 		t.Errorf("the first failure is at %s, and the cause shows at %s", failed, explained)
+	}
+	// The recording has a moment every five seconds, and a pod fails up to 35 seconds after its creation.
+	earliest, latest := 80*time.Second, 125*time.Second
+	if r.Cause == reasons.ImageNotFound {
+		earliest, latest = 0, 5*time.Second
+	}
+	if took := stuck.Sub(failed); r.Cause != "" && (took < earliest || took > latest) {
+		t.Errorf("it is Stuck %s after the first failure, want between %s and %s", took, earliest, latest)
 	}
 }
 

@@ -54,7 +54,7 @@ func TestSteeredStatefulSet(t *testing.T) {
 		"a member was not saved": {annotation: "{members: [web, db]}", release: "web:2", isDump: true, says: "^Unknown"},
 		"a bad release":          {release: "missing", idle: 15 * time.Minute, says: "^Stuck.*image.*--to-revision"},
 		"a bad release, and a member was not saved": {
-			annotation: "{members: [web, db]}", release: "missing", isDump: true, says: "^Stuck.*image",
+			annotation: "{members: [web, db]}", release: "missing", isDump: true, idle: time.Minute, says: "^Stuck.*image",
 		},
 		"a rollback waits for brokenAfter": {
 			annotation: "{brokenAfter: 30m, updateLast: app=web}", release: "unready", rollback: true,

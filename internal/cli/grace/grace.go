@@ -25,8 +25,7 @@ import (
 )
 
 const (
-	// Short is for causes that only a person can fix. The kubelet tries again after 10 s and 30 s, an
-	// autoscaler scans every 10 s, and the other objects of a release arrive within seconds.
+	// Short is for causes that only a person can fix. The kubelet tries again after 10 s and 30 s.
 	Short = 40 * time.Second
 	// retry lets a cause last for 3 minutes, and Kubernetes try once more. Its back-offs double: the
 	// kubelet restarts and pulls after 150 s and 310 s, and a controller creates pods after 164 s and
@@ -47,16 +46,13 @@ type rule struct {
 }
 
 var table = []rule{
-	// The spec or the image is wrong.
-	{Short, []extension{isPullingAgain, isRunningAgain}, []reasons.Reason{
-		reasons.InvalidSpec, reasons.InvalidImageName, reasons.InvalidUser, reasons.InvalidCommand,
-		reasons.ImageNotFound, reasons.ErrImageNeverPull, reasons.ImagePlatformMismatch,
-		reasons.PodSecurityViolated, reasons.LimitRangeViolated, reasons.QuotaRequiresResources,
-		reasons.NamespaceTerminating, reasons.InvalidPolicy, reasons.RolloutAborted, reasons.Paused,
-	}},
+	// The spec or the image is wrong, or the rollout was stopped.
+	{Short, []extension{isPullingAgain, isRunningAgain}, append([]reasons.Reason{
+		reasons.InvalidPolicy, reasons.RolloutAborted, reasons.Paused,
+	}, reasons.Certain...)},
 	// The cluster lacks an object or a node. Secrets and ConfigMaps are not in this row, because
 	// controllers in other namespaces commonly write them, and nothing shows that.
-	{Short, []extension{nodesAreComing, othersAreStarting}, []reasons.Reason{
+	{reasons.Settling, []extension{nodesAreComing, othersAreStarting}, []reasons.Reason{
 		reasons.ServiceAccountNotFound, reasons.ReferenceNotFound, reasons.ClaimNotFound, reasons.StorageClassNotFound,
 		reasons.NodeSelectorMismatch, reasons.UntoleratedTaint, reasons.RequestsExceedNode,
 	}},

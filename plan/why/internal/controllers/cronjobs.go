@@ -45,7 +45,11 @@ func hasUnknownRun(cluster *subject.Cluster, workload plan.Object) bool {
 
 // WhyRunRefused says why the API server does not accept the next Job of a CronJob, or its pods.
 func WhyRunRefused(cluster *subject.Cluster, cj *batchv1.CronJob) *finding.Finding {
-	return admission.Refused(cluster, cj)
+	found := admission.Refused(cluster, cj)
+	if found != nil && lostRuns(cluster, cj) >= manyLostRuns {
+		found.TakeTimeBack() // each run may be replaced while it is new
+	}
+	return found
 }
 
 // WhyRunFailed says why the last run of a CronJob has failed.
@@ -231,7 +235,7 @@ func keepsOldTemplate(cluster *subject.Cluster, workload plan.Object, pod *corev
 	found.Lead("Job %s still has the old template", job.Name)
 	restarts, _ := pods.Restarts(pod)
 	ends := restarts > 0 || pod.Status.Phase == corev1.PodFailed // at its backoffLimit
-	found.Transient = ends || cj.Spec.ConcurrencyPolicy != batchv1.ForbidConcurrent
+	found.Transient = ends || found.BlockedFor > 0 || cj.Spec.ConcurrencyPolicy != batchv1.ForbidConcurrent
 	if cj.Spec.ConcurrencyPolicy == batchv1.ForbidConcurrent {
 		found.State = "concurrencyPolicy is Forbid, so no other run starts before this Job ends"
 	}

@@ -146,7 +146,7 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 // does not read as the cause of the answer.
 func asOldPod(own *finding.Finding) string {
 	switch {
-	case own.Transient:
+	case own.MayPass():
 		return own.Text()
 	case own.Term == "" || own.SaysTerm:
 		return "the old pod fails, because " + own.Text()

@@ -96,7 +96,8 @@ func (o Owner) WhyPartFails() *finding.Finding {
 	if o.own != nil {
 		first.State = o.own.Text()
 	}
-	if o.own != nil && !o.own.Transient && !o.own.Guess && found.Reason == reasons.DependencyUnavailable { // two signs agree
+	reportsFailure := o.own != nil && !o.own.Transient && !o.own.Guess
+	if reportsFailure && found.Reason == reasons.DependencyUnavailable && found.BlockedFor == 0 { // two signs agree
 		found.Verdict = finding.Stuck
 	}
 	said := o.remarks

@@ -1,0 +1,223 @@
+package why_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
+	"github.com/kubeplan/kubeplan/plan/why"
+)
+
+// moreActions are changes that the random histories do not make.
+var moreActions = map[string]func(*world) error{
+	"needs a gate": editTemplate(func(pod *corev1.PodSpec) {
+		pod.SchedulingGates = []corev1.PodSchedulingGate{{Name: "example.com/quota"}}
+	}),
+	"invalid image": func(w *world) error {
+		w.SetImage("invalid", components.Behavior{Waiting: &corev1.ContainerStateWaiting{Reason: "InvalidImageName"}})
+		return setImage("invalid")(w)
+	},
+	"image is not loaded": func(w *world) error {
+		w.SetImage("local", components.Behavior{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImageNeverPull"}})
+		return setImage("local")(w)
+	},
+	"crashing first container": editTemplate(func(pod *corev1.PodSpec) {
+		pod.Containers = append([]corev1.Container{{Name: "first", Image: "crashes", ReadinessProbe: &corev1.Probe{}}}, pod.Containers...)
+	}),
+	"a run each minute": edit(func(_ *world, obj plan.Object) (plan.Object, error) {
+		spec := &obj.(*batchv1.CronJob).Spec
+		spec.Schedule, spec.ConcurrencyPolicy = "* * * * *", batchv1.ReplaceConcurrent
+		return obj, nil
+	}),
+	"one pod at a time": edit(func(_ *world, obj plan.Object) (plan.Object, error) {
+		obj.(*batchv1.Job).Spec.Parallelism = new(int32(1))
+		return obj, nil
+	}),
+	"no quota": setQuota(func(int64) int64 { return 0 }),
+}
+
+// after returns a world in which some actions, separated by commas, have just happened.
+func after(t *testing.T, kind, history string) *world {
+	w, err := newWorld(kind)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.do(t, history)
+	return w
+}
+
+func (w *world) do(t *testing.T, history string) {
+	for step := range strings.SplitSeq(history, ", ") {
+		action := actions[step]
+		if action == nil {
+			action = moreActions[step]
+		}
+		if err := action(w); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func (w *world) answerAfter(d time.Duration) why.Answer {
+	w.Advance(d)
+	return why.Explain(w.snapshot(), plan.RefTo(w.workload()))
+}
+
+// TestYoungCause: a cause is named at once, with its age and its advice, and is Stuck after two
+// minutes.
+func TestYoungCause(t *testing.T) {
+	for _, c := range []struct {
+		kind, history string
+		reason        why.Reason
+	}{
+		{"Deployment", "crashing image", reasons.CrashLoopBackOff},
+		{"Deployment", "needs a Secret", reasons.SecretNotFound},
+		{"Deployment", "needs a claim", reasons.ClaimNotFound},
+		{"Deployment", "needs a gate", reasons.SchedulingGated},
+		{"Deployment", "needs an SSD", reasons.NodeSelectorMismatch},
+		{"Deployment", "needs 9 CPUs", reasons.RequestsExceedNode},
+		{"Deployment", "full quota, version 2", reasons.QuotaExceeded},
+		{"StatefulSet", "needs an SSD", reasons.NodeSelectorMismatch},
+		{"StatefulSet", "full quota, scale up", reasons.QuotaExceeded},
+		{"DaemonSet", "crashing image", reasons.CrashLoopBackOff},
+		{"Job", "needs a Secret", reasons.SecretNotFound},
+	} {
+		t.Run(c.kind+", "+c.history, func(t *testing.T) {
+			w := after(t, c.kind, c.history)
+			early := w.answerAfter(25 * time.Second)
+			late := w.answerAfter(90 * time.Second)
+			stuck := w.answerAfter(15 * time.Second)
+			for begin, answer := range map[string]why.Answer{"Blocked for 2": early, "Blocked for 1m5": late, "Stuck: ": stuck} {
+				if !strings.HasPrefix(answer.String(), begin) || answer.Reason != c.reason {
+					t.Errorf("want %q and the reason %s, got %s:\n%s", begin, c.reason, answer.Reason, answer)
+				}
+			}
+			if early.State != why.OnItsWay || late.State != why.OnItsWay {
+				t.Errorf("the states are %s and %s", early.State, late.State)
+			}
+			hasSameAdvice := reflect.DeepEqual(late.Remedies, stuck.Remedies) && len(early.Remedies) == len(stuck.Remedies)
+			if !hasSameAdvice || len(early.Chain) != len(stuck.Chain) {
+				t.Errorf("the advice changes:\n%s\n%s\n%s", early, late, stuck)
+			}
+		})
+	}
+}
+
+// TestBackOffInTheFirstSeconds: a kubelet restarts a container at once the first time, so a pod can
+// be in CrashLoopBackOff three seconds after its creation.
+func TestBackOffInTheFirstSeconds(t *testing.T) {
+	cluster, err := snapshot.Read([]byte(`
+apiVersion: v1
+kind: Pod
+metadata: {name: web, namespace: shop, creationTimestamp: "2026-01-02T03:04:00Z"}
+spec: {nodeName: node1, containers: [{name: web}]}
+status:
+  containerStatuses:
+  - name: web
+    restartCount: 1
+    state: {waiting: {reason: CrashLoopBackOff}}
+    lastState: {terminated: {exitCode: 1, startedAt: "2026-01-02T03:04:02Z", finishedAt: "2026-01-02T03:04:03Z"}}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	answer := why.Explain(cluster, plan.Ref{Kind: "Pod", Namespace: "shop", Name: "web"})
+	if !strings.HasPrefix(answer.String(), "Blocked for 3s: CrashLoopBackOff") {
+		t.Error(answer)
+	}
+}
+
+// TestAgeIsNotInTheCondition: an operator would write its status each second.
+func TestAgeIsNotInTheCondition(t *testing.T) {
+	w := after(t, "Deployment", "needs an SSD")
+	first, second := w.answerAfter(20*time.Second), w.answerAfter(time.Second)
+	if first.String() == second.String() || first.Condition("Ready", 1) != second.Condition("Ready", 1) {
+		t.Errorf("only the text for people should differ:\n%s\n%s", first, second)
+	}
+}
+
+func TestCertainCauseIsStuckAtOnce(t *testing.T) {
+	for history, reason := range map[string]why.Reason{
+		"invalid image":       reasons.InvalidImageName,
+		"image is not loaded": reasons.ErrImageNeverPull,
+		// The young crash of another container does not hide it.
+		"invalid image, crashing first container": reasons.InvalidImageName,
+	} {
+		if answer := after(t, "Deployment", history).answerAfter(20 * time.Second); answer.State != why.Stuck || answer.Reason != reason {
+			t.Errorf("%s: want Stuck with the reason %s:\n%s", history, reason, answer)
+		}
+	}
+}
+
+// TestYoungJob: a migration may fail three times before its database is up.
+func TestYoungJob(t *testing.T) {
+	w := after(t, "Job", "crashing image, one pod at a time")
+	if answer := w.answerAfter(110 * time.Second); !strings.HasPrefix(answer.String(), "Blocked for 1m50s") {
+		t.Error(answer)
+	}
+	if answer := w.answerAfter(10 * time.Second); answer.State != why.Stuck {
+		t.Error(answer)
+	}
+}
+
+// TestRefusalThatIsOver: an earlier refusal does not make a new one old.
+func TestRefusalThatIsOver(t *testing.T) {
+	w := after(t, "Deployment", "full quota, version 2")
+	w.Advance(10 * time.Second)
+	w.do(t, "more quota")
+	w.Advance(5 * time.Minute)
+	w.do(t, "full quota, restart")
+	if answer := w.answerAfter(20 * time.Second); !strings.HasPrefix(answer.String(), "Blocked for 20s") {
+		t.Error(answer)
+	}
+}
+
+// TestRunsThatAreAlwaysYoung: no Job of this CronJob gets two minutes old.
+func TestRunsThatAreAlwaysYoung(t *testing.T) {
+	for _, history := range []string{"no quota", "needs an SSD"} {
+		w := after(t, "CronJob", "a run each minute, "+history)
+		if answer := w.answerAfter(4*time.Minute + 30*time.Second); answer.State != why.Stuck {
+			t.Errorf("%s: %s", history, answer)
+		}
+	}
+}
+
+// TestYoungCrashBesideAReboot: the crash will need a person, and the node may come back. So the crash
+// comes first, also under steering.
+func TestYoungCrashBesideAReboot(t *testing.T) {
+	w := after(t, "DaemonSet", "crashing image, a node dies")
+	w.Advance(90 * time.Second)
+	rolling, steered := w.snapshot(), w.workload()
+	steer(steered, "{}")
+	all := []plan.Object{steered}
+	for _, obj := range rolling.List("", "") {
+		if obj.GetUID() != steered.GetUID() {
+			all = append(all, obj)
+		}
+	}
+	for _, cluster := range []*snapshot.Cluster{rolling, snapshot.New(w.Now(), all...)} {
+		if answer := why.Explain(cluster, plan.RefTo(steered)); answer.Reason != reasons.CrashLoopBackOff {
+			t.Errorf("steered: %t\n%s", cluster != rolling, answer)
+		}
+	}
+}
+
+// TestRecoveredContainer: a crash is in the past when the container is ready again.
+func TestRecoveredContainer(t *testing.T) {
+	w := after(t, "Deployment", "crashing image")
+	if answer := w.answerAfter(25 * time.Second); !strings.Contains(answer.Summary, "container web exits with code 1") {
+		t.Error(answer)
+	}
+	w.SetImage("crashes", components.Behavior{Ready: time.Second})
+	if answer := w.answerAfter(20 * time.Second); !strings.HasPrefix(answer.Summary, "container web exited with code 1") {
+		t.Error(answer)
+	}
+}
