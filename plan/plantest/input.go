@@ -1,11 +1,13 @@
 package plantest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -38,8 +40,7 @@ func planWithCopies(kind workloads.Kind, workload plan.Object, observed workload
 		}
 		return givenLists[kind]
 	}
-	remembered := func() string { return compact([]any{given.Undone, given.Memory}) }
-	before := remembered()
+	before := encodeRemembered(given)
 
 	result, err := kind.Plan(givenWorkload, given)
 
@@ -49,7 +50,7 @@ func planWithCopies(kind workloads.Kind, workload plan.Object, observed workload
 			change = findChange(observed.List(kind), givenLists[kind])
 		}
 	}
-	if change == "" && remembered() != before {
+	if change == "" && !bytes.Equal(encodeRemembered(given), before) {
 		change = "change a copy of Observed.Undone or Observed.Memory"
 	}
 	if change != "" {
@@ -57,6 +58,38 @@ func planWithCopies(kind workloads.Kind, workload plan.Object, observed workload
 	}
 	return result, err
 }
+
+// encodeRemembered shows a change of Undone or Memory. The objects of actions are encoded as
+// protobuf where that is possible: as JSON, they take a tenth of the time of all checks.
+func encodeRemembered(observed workloads.Observed) []byte {
+	values := []any{observed.Memory}
+	for _, u := range observed.Undone {
+		switch a := u.Action.(type) {
+		case plan.Create:
+			values = append(values, u.Refusal, a.Object)
+		case plan.Update:
+			values = append(values, u.Refusal, a.Before, a.After)
+		case plan.UpdateStatus:
+			values = append(values, u.Refusal, a.Before, a.After)
+		default:
+			values = append(values, u)
+		}
+	}
+	var data []byte
+	for _, value := range values {
+		message, isProtobuf := value.(interface{ Marshal() ([]byte, error) })
+		// A type that only embeds a type of Kubernetes has the method, too, but not for its own fields.
+		if v := reflect.ValueOf(value); isProtobuf && v.Kind() == reflect.Pointer && !v.IsNil() && isOfKubernetes(v.Type().Elem()) {
+			encoded, _ := message.Marshal()
+			data = append(data, encoded...)
+		} else {
+			data = append(data, compact(value)...)
+		}
+	}
+	return data
+}
+
+func isOfKubernetes(t reflect.Type) bool { return strings.HasPrefix(t.PkgPath(), "k8s.io/") }
 
 func deepCopies(objects []plan.Object) []plan.Object {
 	copies := slices.Clone(objects)
