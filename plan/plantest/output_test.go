@@ -151,3 +151,40 @@ func checkFailure(t *testing.T, child *exec.Cmd, want ...string) {
 		}
 	}
 }
+
+// FuzzLatePanic fails on purpose, but not for the built-in inputs.
+func FuzzLatePanic(f *testing.F) {
+	if os.Getenv("PLANTEST_FAIL") == "" {
+		f.Skip("only TestFuzzFailure runs this")
+	}
+	scope := plannertest.WithFaults(plantest.ReplicaSets())
+	scope.Always = func(at plantest.Snapshot) error {
+		if at.Workload.GetGeneration() > 7 {
+			panic("a bug")
+		}
+		return nil
+	}
+	plantest.Fuzz(f, scope)
+}
+
+func TestFuzzFailure(t *testing.T) {
+	t.Parallel()
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	run := func(args ...string) *exec.Cmd {
+		child := exec.Command(program, args...)
+		child.Dir, child.Env = dir, append(os.Environ(), "PLANTEST_FAIL=fuzz")
+		return child
+	}
+	fuzzer := run("-test.run=^$", "-test.fuzz=FuzzLatePanic", "-test.fuzztime=5m", "-test.parallel=1", "-test.fuzzcachedir=cache")
+	output, _ := fuzzer.CombinedOutput()
+	saved := regexp.MustCompile(`(?s)panic: a bug.*as a script.*go test -run=(\S+)`).FindSubmatch(output)
+	if saved == nil {
+		t.Fatalf("the fuzzer does not report the failure:\n%s", output)
+	}
+	name := string(saved[1])
+	checkFailure(t, run("-test.run="+name), `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
+}

@@ -62,7 +62,7 @@ func (s *shortener) dropSteps() {
 
 // try keeps the replay of the steps if it fails, too, and is shorter.
 func (s *shortener) try(steps []step) (isKept bool) {
-	if time.Now().After(s.deadline) {
+	if !time.Now().Before(s.deadline) {
 		return false
 	}
 	again := s.best.replay(steps, replaySettleSteps)

@@ -1,0 +1,90 @@
+package plantest
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"hash/fnv"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+// historyOfInput is a hash of the states of the first case of an input.
+func historyOfInput(t *testing.T, subject Subject, numbers ...uint64) string {
+	sum, states := fnv.New32a(), 0
+	scope := Scope{Subject: subject, Faults: AllFaults(), Budget: Budget{Faults: 5, Edits: 5, Lags: 5, Ticks: 5}}
+	scope.Always = func(at Snapshot) error {
+		states++
+		fmt.Fprintln(sum, at.Now.UnixNano(), at.Server.Version(), len(at.Server.List("Pod", "")))
+		return nil
+	}
+	b := &batch{t: t, scope: scope, rules: Rules(subject)}
+	b.runFirstCase(numbers[0], expand(numbers[1:]))
+	return fmt.Sprintf("%d states, %08x", states, sum.Sum32())
+}
+
+// Users have saved such inputs, so these results must not change.
+func TestSavedInputsPlayTheSameHistory(t *testing.T) {
+	for _, test := range []struct {
+		subject Subject
+		input   []uint64
+		want    string
+	}{
+		{ReplicaSets(), []uint64{102, 102, 8, 8, 8}, "28 states, 1858c5c1"},
+		{Deployments(), []uint64{102, 102, 8, 8, 8}, "39 states, be7d3c97"},
+		{Jobs(), []uint64{104, 104, 9, 9, 9}, "14 states, bb072329"},
+	} {
+		if got := historyOfInput(t, test.subject, test.input...); got != test.want {
+			t.Errorf("the input %v plays %s, and not %s", test.input, got, test.want)
+		}
+	}
+}
+
+func TestCaseEnds(t *testing.T) {
+	for want, property := range map[string]func(*rapid.T){
+		"<nil>":        func(t *rapid.T) { t.Skip("not a case") },
+		"wrong":        func(t *rapid.T) { t.Fatal("wrong") },
+		"panic: a bug": func(*rapid.T) { panic("a bug") },
+	} {
+		var failure error
+		catching(&failure, property).Example(1)
+		if got, _, _ := strings.Cut(fmt.Sprint(failure), "\n"); got != want {
+			t.Errorf("the case ends with %q, and not with %q", got, want)
+		}
+	}
+}
+
+// The failure of a rule names its seed for CheckRules.
+func TestCaseIsTheFirstOneOfItsSeed(t *testing.T) {
+	seed := flag.Lookup("rapid.seed").Value.(flag.Getter).Get().(uint64)
+	var drawn []uint64
+	property := func(t *rapid.T) { drawn = append(drawn, rapid.Uint64Min(1<<40).Draw(t, "number")) }
+	catching(new(error), property).Example(int(seed))
+	rapid.Check(t, property)
+	if drawn[0] != drawn[1] {
+		t.Errorf("the case draws %d, and the check %d", drawn[0], drawn[1])
+	}
+}
+
+func TestWorkerLeavesAnInputInTime(t *testing.T) {
+	cases := 0
+	counts := Rule{"counts", func(*rapid.T) { cases++ }}
+	late := &batch{scope: Scope{Subject: ReplicaSets()}, rules: []Rule{counts}, isWorker: true, began: time.Now().Add(-giveUpAfter)}
+	t.Run("batch", func(t *testing.T) {
+		late.t = t
+		late.run(1, 2, 3, 4, 5)
+	})
+	if cases != 1 {
+		t.Errorf("a worker without time has run %d cases", cases)
+	}
+
+	h := rapid.Custom(late.drawStart).Example(1)
+	h.next(newSwarm(rand.New(rand.NewPCG(1, 1))).choose)
+	if !errors.Is(h.problem, errOutOfTime) {
+		t.Errorf("the history goes on: %v", h.problem)
+	}
+}
