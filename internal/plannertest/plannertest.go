@@ -24,7 +24,7 @@
 // "go test ./internal/repository -update" copies the comments into that page. Fix a defect if you
 // can. Otherwise add its title to docs/guarantees.md, with what the user should do.
 //
-// A property of all kinds is a function in plan/plantest/rules.go. The generators are in
+// A property of all kinds is a function that plan/plantest/rules.go lists. The generators are in
 // KIND_draw.go there. Add the edge values of a new field to edges_draw.go and to
 // TestEdgeValuesOccur.
 package plannertest

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // GoString is what a failed test prints: a line or two for each object, the workload first. Times
@@ -153,4 +154,27 @@ func (s Snapshot) relative(value any) string {
 		return instant.Sub(s.Now.Truncate(time.Second)).String()
 	}
 	return text
+}
+
+func lines(log []logged) string {
+	var text strings.Builder
+	for _, l := range log {
+		fmt.Fprintf(&text, "  %s\n", l)
+	}
+	return text.String()
+}
+
+// text is a plan for people.
+func text(result workloads.Result) string {
+	var lines []string
+	for _, a := range result.Actions {
+		lines = append(lines, "  "+a.String())
+	}
+	if !result.Wake.IsZero() {
+		lines = append(lines, "  wake at "+result.Wake.String())
+	}
+	for _, e := range result.Events {
+		lines = append(lines, fmt.Sprintf("  event %s %s: %s", e.Type, e.Reason, e.Message))
+	}
+	return strings.Join(append(lines, "  end"), "\n")
 }

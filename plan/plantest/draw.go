@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 // Epoch is the time of generated snapshots. It has a fraction of a second, like the time of a real
@@ -132,6 +134,27 @@ func drawPod(t *rapid.T, name string, owner metav1.OwnerReference, template core
 	return pod
 }
 
-func setReady(pod *corev1.Pod, status corev1.ConditionStatus, since metav1.Time) {
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: status, LastTransitionTime: since}}
+// drawSimilarPod draws an active pod that differs from others in few respects. So the last criteria
+// of an order get to decide, too.
+func drawSimilarPod(t *rapid.T, name string, owner plan.Object, template corev1.PodTemplateSpec) *corev1.Pod {
+	state := Pick(t, "state", available, available, available, available, available, justReady, notReady, pending)
+	pod := podIn(state, name, Pick(t, "node", "node-1", "node-2", "node-3"), owner, template)
+	if state == pending && rapid.Bool().Draw(t, "no node") {
+		pod.Spec.NodeName = ""
+	}
+	if Rarely(t, "another age", 3) {
+		pod.CreationTimestamp = Past(t, "created")
+	}
+	if state == available && Rarely(t, "ready later", 4) {
+		setReady(pod, corev1.ConditionTrue, Pick(t, "ready since", Past(t, "since"), metav1.Time{}))
+	}
+	restarts := Pick[int32](t, "restarts", 0, 0, 0, 1)
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", RestartCount: restarts}}
+	return pod
+}
+
+// drawUpToAWeek draws whole hours. The rule of a wrapper may depend on the hour, or on the day.
+func drawUpToAWeek(t *rapid.T) time.Duration {
+	days, hours := rapid.IntRange(0, 6).Draw(t, "days"), rapid.IntRange(1, 24).Draw(t, "hours")
+	return time.Duration(24*days+hours) * time.Hour
 }

@@ -59,25 +59,6 @@ func ReplicaSets() Subject {
 	}
 }
 
-// webTemplate is the template of the pods of most workloads here.
-func webTemplate() corev1.PodTemplateSpec {
-	return corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "web"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "web:1"}}},
-	}
-}
-
-func selectApp(app string) *metav1.LabelSelector {
-	return &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}}
-}
-
-// selectOwnLabel is a mistake that an API server accepts: the selector and the template have a
-// label to which the planner gives another value.
-func selectOwnLabel(label string, selector **metav1.LabelSelector, template *corev1.PodTemplateSpec) {
-	template.Labels = map[string]string{"app": "web", label: "x"}
-	*selector = &metav1.LabelSelector{MatchLabels: template.Labels}
-}
-
 // replicaSetPods are the pods of a ReplicaSet, counted in the plainest way.
 type replicaSetPods struct {
 	rs        *appsv1.ReplicaSet

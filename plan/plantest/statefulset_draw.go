@@ -246,15 +246,3 @@ func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 	}
 	return NewSnapshot(policy, sts, others...)
 }
-
-// revisionOf returns the revision of a template.
-func revisionOf(
-	t *rapid.T, name string, owner plan.Object, template corev1.PodTemplateSpec, number int64,
-) *appsv1.ControllerRevision {
-	data, err := revisions.Data(&template)
-	if err != nil {
-		t.Fatal(err)
-	}
-	meta := ownedMeta(name, owner, template.Labels)
-	return &appsv1.ControllerRevision{ObjectMeta: meta, Data: runtime.RawExtension{Raw: data}, Revision: number}
-}

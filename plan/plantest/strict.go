@@ -1,19 +1,14 @@
 package plantest
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -119,148 +114,4 @@ func both(first, second planCheck) planCheck {
 	return func(at Snapshot, result workloads.Result) error {
 		return errors.Join(first(at, result), second(at, result))
 	}
-}
-
-// deletedBy returns the objects of a kind that a plan deletes.
-func deletedBy(result workloads.Result, kind string) map[types.UID]bool {
-	deleted := map[types.UID]bool{}
-	for _, a := range result.Actions {
-		if d, deletes := a.(plan.Delete); deletes && d.Object.Kind == kind {
-			deleted[d.Object.UID] = true
-		}
-	}
-	return deleted
-}
-
-// createdBy returns the objects of a Go type that a plan creates.
-func createdBy[T plan.Object](result workloads.Result) (created []T) {
-	for _, a := range result.Actions {
-		create, _ := a.(plan.Create)
-		if obj, isT := create.Object.(T); isT {
-			created = append(created, obj)
-		}
-	}
-	return created
-}
-
-// criterion is one line of a documented order. The pod with the lower rank is deleted first.
-type criterion struct {
-	first string // describes the pod that is deleted first
-	rank  func(*corev1.Pod) int64
-}
-
-// checkVictim fails if the first criterion in which two pods differ prefers the victim to stay.
-func checkVictim(victim, survivor *corev1.Pod, order []criterion) error {
-	for _, c := range order {
-		switch cmp.Compare(c.rank(victim), c.rank(survivor)) {
-		case -1:
-			return nil
-		case 1:
-			return fmt.Errorf("%s goes before %s, which %s", victim.Name, survivor.Name, c.first)
-		}
-	}
-	return nil
-}
-
-// healthOrder is how ReplicaSets and Jobs begin to compare their pods.
-func healthOrder() []criterion {
-	phases := map[corev1.PodPhase]int64{corev1.PodUnknown: 1, corev1.PodRunning: 2}
-	return []criterion{
-		{"has no node", func(pod *corev1.Pod) int64 { return oneIf(pod.Spec.NodeName != "") }},
-		{"is in an earlier phase", func(pod *corev1.Pod) int64 { return phases[pod.Status.Phase] }},
-		{"is not ready", func(pod *corev1.Pod) int64 { return oneIf(isReady(pod)) }},
-	}
-}
-
-func byRestarts() criterion {
-	return criterion{"has more restarts", func(pod *corev1.Pod) (rank int64) {
-		for _, container := range pod.Status.ContainerStatuses {
-			rank = min(rank, -int64(container.RestartCount))
-		}
-		return rank
-	}}
-}
-
-func oneIf(condition bool) int64 {
-	if condition {
-		return 1
-	}
-	return 0
-}
-
-// readySince is zero for a pod that is not ready.
-func readySince(pod *corev1.Pod) time.Time {
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue {
-			return c.LastTransitionTime.Time
-		}
-	}
-	return time.Time{}
-}
-
-// controllerRef makes an object the controller of another one.
-func controllerRef(owner plan.Object) metav1.OwnerReference {
-	return *metav1.NewControllerRef(owner, owner.GetObjectKind().GroupVersionKind())
-}
-
-// ownedMeta is the metadata of an object that the owner controls and selects.
-func ownedMeta(name string, owner plan.Object, labels map[string]string) metav1.ObjectMeta {
-	return metav1.ObjectMeta{
-		Namespace: owner.GetNamespace(), Name: name, UID: types.UID("uid-of-" + name),
-		CreationTimestamp: seconds(Epoch.Add(-time.Hour)),
-		Labels:            maps.Clone(labels), OwnerReferences: []metav1.OwnerReference{controllerRef(owner)},
-	}
-}
-
-// podState is how far a pod has come.
-type podState string
-
-const (
-	available   podState = "available"
-	justReady   podState = "just ready" // not available, if minReadySeconds is set
-	notReady    podState = "not ready"
-	pending     podState = "pending"
-	terminating podState = "terminating"
-	failed      podState = "failed"
-	succeeded   podState = "succeeded"
-)
-
-// podIn returns a pod of the owner on a node.
-func podIn(state podState, name, node string, owner plan.Object, template corev1.PodTemplateSpec) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: ownedMeta(name, owner, template.Labels), Spec: *template.Spec.DeepCopy()}
-	start(pod, node, pod.CreationTimestamp.Time)
-	switch state {
-	case justReady:
-		setReady(pod, corev1.ConditionTrue, seconds(Epoch))
-	case notReady:
-		setReady(pod, corev1.ConditionFalse, seconds(Epoch))
-	case pending:
-		pod.Status = corev1.PodStatus{Phase: corev1.PodPending}
-	case terminating:
-		pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(seconds(Epoch)), new(int64(30))
-	case failed:
-		finish(pod, corev1.PodFailed, Epoch)
-	case succeeded:
-		finish(pod, corev1.PodSucceeded, Epoch)
-	}
-	return pod
-}
-
-// drawSimilarPod draws an active pod that differs from others in few respects. So the last criteria
-// of an order get to decide, too.
-func drawSimilarPod(t *rapid.T, name string, owner plan.Object, template corev1.PodTemplateSpec) *corev1.Pod {
-	state := Pick(t, "state", available, available, available, available, available, justReady, notReady, pending)
-	pod := podIn(state, name, Pick(t, "node", "node-1", "node-2", "node-3"), owner, template)
-	if state == pending && rapid.Bool().Draw(t, "no node") {
-		pod.Spec.NodeName = ""
-	}
-	if Rarely(t, "another age", 3) {
-		pod.CreationTimestamp = Past(t, "created")
-	}
-	if state == available && Rarely(t, "ready later", 4) {
-		setReady(pod, corev1.ConditionTrue, Pick(t, "ready since", Past(t, "since"), metav1.Time{}))
-	}
-	restarts := Pick[int32](t, "restarts", 0, 0, 0, 1)
-	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", RestartCount: restarts}}
-	return pod
 }
