@@ -31,7 +31,7 @@ type revisionHistory struct {
 
 // constructHistory finds the revision that holds the template, or prepares a new one.
 func constructHistory(ds daemonSet, observed Observed) (revisionHistory, error) {
-	h := revisionHistory{Observed: revisions.Observe(observed.Revisions, ds.owner), collisionCount: ds.Status.CollisionCount}
+	h := revisionHistory{Observed: revisions.Observe(observed.Revisions, ds.owner), collisionCount: ds.Status.DeepCopy().CollisionCount}
 	matching, err := h.All.Matching(&ds.Spec.Template)
 	if err != nil {
 		return revisionHistory{}, err
