@@ -12,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/patch"
@@ -37,8 +36,9 @@ import (
 //
 //   - If the wrapper observes another kind, add such an object to Start. Each drawn snapshot then
 //     has that object, too.
-//   - If the wrapper reads the time, set Calendar. Half of the drawn snapshots are then up to a week
-//     later, and each wake-up of the wrapper costs a tick of the [Budget].
+//   - If the wrapper reads the time, set Calendar. Half of the snapshots of the rules are then up to
+//     a week later. Each history begins at [Epoch], and each wake-up of the wrapper costs a tick of
+//     the [Budget].
 //
 // The DaemonSet of Start gets the annotation deprecated.daemonset.template.generation, as from an
 // API server. While it is there, pods count as updated until the stored template changes. So a
@@ -124,22 +124,6 @@ func patched(obj, before, after plan.Object) plan.Object {
 		return after
 	}
 	return result
-}
-
-// draw adds the objects that only the wrapper observes, and may let up to a week pass.
-func (w wrapped) draw(t *rapid.T) Snapshot {
-	at := w.Draw(t)
-	for i, obj := range w.Start {
-		if i > 0 && !slices.Contains(w.Kind(at.Policy).Observes, plan.KindOf(obj).Kind) {
-			if err := at.Server.Load(obj); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	if w.Calendar && rapid.Bool().Draw(t, "at another time") {
-		at.Now = at.Now.Add(drawUpToAWeek(t))
-	}
-	return at
 }
 
 // withTemplateGeneration gives a DaemonSet the annotation that a real API server sets. The

@@ -1,0 +1,70 @@
+package plantest
+
+import (
+	"slices"
+
+	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// This file draws the snapshots for a wrapper.
+
+// draw adds the objects that only the wrapper observes, and may let up to a week pass.
+func (w wrapped) draw(t *rapid.T) Snapshot {
+	at := w.Draw(t)
+	for i, obj := range w.Start {
+		if i > 0 && !slices.Contains(w.Kind(at.Policy).Observes, plan.KindOf(obj).Kind) {
+			if err := at.Server.Load(obj); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if w.Calendar && rapid.Bool().Draw(t, "at another time") {
+		at.Now = at.Now.Add(drawUpToAWeek(t))
+	}
+	return at
+}
+
+// withEdits returns the Subject whose snapshots have had some of the Edits, if it has a wrapper.
+// Only an edit can add the annotation or the label that switches the wrapper on.
+func (s Subject) withEdits() Subject {
+	if s.wrapped == nil {
+		return s
+	}
+	draw := s.Draw
+	s.Draw = func(t *rapid.T) Snapshot {
+		at := draw(t)
+		for _, edit := range s.Edits {
+			for _, current := range edit.targets(at.Server) {
+				if Rarely(t, "edit", 3) {
+					storeEdit(&at.Server, current, edit.tryOn(current))
+					at = at.refresh()
+				}
+			}
+		}
+		return s.wrapped.afterItsObjects(at)
+	}
+	return s
+}
+
+// tryOn returns an edited copy of a drawn object. An edit may be written for Start alone, and panic
+// at an unset field. The object then stays as it is.
+func (e Edit) tryOn(current plan.Object) (edited plan.Object) {
+	defer func() {
+		if recover() != nil {
+			edited = current
+		}
+	}()
+	edited = generic.DeepCopy(current)
+	e.Change(edited)
+	return edited
+}
+
+// afterItsObjects lets as much time pass as the clock of the planner is behind. Otherwise a wrapper
+// that shows an earlier time, as for a jitter, would show objects from the planner's future.
+func (w wrapped) afterItsObjects(at Snapshot) Snapshot {
+	at.Now = at.Now.Add(max(0, at.Now.Sub(w.shown(at).Now)))
+	return at
+}
