@@ -58,12 +58,7 @@ func CronJobs() Subject {
 		Formulas:  cronJobFormulas,
 		Goal:      cronJobGoal,
 		Rounds:    6, // delete what runs, create the Job, report it, clean up the history
-		// Until the status reports a run, its Job stays.
-		Follows: func(_ Snapshot, waiting, refused plan.Action) bool {
-			_, deletes := waiting.(plan.Delete)
-			_, isStatus := refused.(plan.UpdateStatus)
-			return deletes && isStatus
-		},
+		Follows:   cronJobFollows,
 
 		Start: []plan.Object{&batchv1.CronJob{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "tick"},

@@ -185,3 +185,14 @@ func cronJobGoal(s Snapshot) error {
 	}
 	return count.compareStatus(count.cronJob.Status)
 }
+
+// cronJobFollows: until the status reports a run, its Job stays. With Replace, that report waits for
+// the deletion of the Jobs that still run.
+func cronJobFollows(at Snapshot, waiting, refused plan.Action) bool {
+	deletesRunningJob := func(a plan.Action) bool {
+		return slices.ContainsFunc(All[*batchv1.Job](at), func(j *batchv1.Job) bool { return plan.Targets(j, a) && ending(j) == "" })
+	}
+	_, deletes := waiting.(plan.Delete)
+	_, isStatus := refused.(plan.UpdateStatus)
+	return deletes && (isStatus || deletesRunningJob(refused) && !deletesRunningJob(waiting))
+}

@@ -1,0 +1,48 @@
+package plantest_test
+
+import (
+	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/plantest"
+)
+
+func TestFinishedJobsWaitOnlyForARunningJob(t *testing.T) {
+	subject := plantest.CronJobs()
+	tick := subject.Start[0].(*batchv1.CronJob)
+	tick.UID, tick.CreationTimestamp = "tick", metav1.NewTime(plantest.Epoch)
+	tick.Spec.ConcurrencyPolicy = batchv1.ReplaceConcurrent
+	jobOf := func(name string, conditions ...batchv1.JobCondition) *batchv1.Job {
+		return &batchv1.Job{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace: tick.Namespace, Name: name, UID: types.UID(name),
+				Annotations:     map[string]string{batchv1.CronJobScheduledTimestampAnnotation: "2026-03-01T11:00:00Z"},
+				OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(tick, batchv1.SchemeGroupVersion.WithKind("CronJob"))},
+			},
+			Spec:   tick.Spec.JobTemplate.Spec,
+			Status: batchv1.JobStatus{Conditions: conditions},
+		}
+	}
+	complete := batchv1.JobCondition{Type: batchv1.JobComplete, Status: corev1.ConditionTrue}
+	running, alsoRunning, done, alsoDone := jobOf("a"), jobOf("b"), jobOf("c", complete), jobOf("d", complete)
+	at := plantest.NewSnapshot(nil, tick, running, alsoRunning, done, alsoDone)
+	for name, test := range map[string]struct {
+		waiting, refused *batchv1.Job
+		mayWait          bool
+	}{
+		"a finished Job for a running one":  {waiting: done, refused: running, mayWait: true},
+		"a finished Job for a finished one": {waiting: done, refused: alsoDone},
+		"a running Job for a running one":   {waiting: running, refused: alsoRunning},
+		"a running Job for a finished one":  {waiting: running, refused: done},
+	} {
+		waiting, refused := plan.Delete{Object: plan.RefTo(test.waiting)}, plan.Delete{Object: plan.RefTo(test.refused)}
+		if mayWait := subject.Follows(at, waiting, refused); mayWait != test.mayWait {
+			t.Errorf("%s: may wait is %t", name, mayWait)
+		}
+	}
+}
