@@ -24,7 +24,8 @@ func Pick[V any](t *rapid.T, label string, values ...V) V {
 	return rapid.SampledFrom(values).Draw(t, label)
 }
 
-// Rarely is true once in n draws.
+// Rarely is true about once in n draws, for an n of up to 20. rapid prefers the ends of a range, so
+// even for a larger n it is true once in about 35 draws.
 func Rarely(t *rapid.T, label string, n int) bool {
 	return rapid.IntRange(0, n-1).Draw(t, label) == n-1
 }
@@ -125,7 +126,7 @@ func drawPod(t *rapid.T, name string, owner metav1.OwnerReference, template core
 	case "in the future": // the clocks of nodes differ
 		setReady(pod, corev1.ConditionTrue, metav1.NewTime(Epoch.Truncate(time.Second).Add(3*time.Second)))
 	}
-	if isReady(pod) && pod.Status.Phase != corev1.PodRunning { // a kubelet does not report that
+	if isReady(pod) && (pod.Status.Phase != corev1.PodRunning || pod.Spec.NodeName == "") { // no kubelet reports that
 		pod.Status.Conditions[0].Status = corev1.ConditionFalse
 	}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
