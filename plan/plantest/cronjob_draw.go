@@ -92,7 +92,7 @@ const everyMinute = "* * * * *"
 // drawMissedRuns draws a CronJob that has missed about 100 runs, with finished Jobs from before.
 func drawMissedRuns(t *rapid.T, at Snapshot) Snapshot {
 	c := at.Workload.(*batchv1.CronJob)
-	c.Spec.Schedule = everyMinute
+	c.Spec.Schedule = Pick(t, "schedule", everyMinute, everyMinute, "58,59 * * * *")
 	missed := time.Duration(Pick(t, "missed runs", 100, 101, 102, 1))
 	c.Status = batchv1.CronJobStatus{LastScheduleTime: new(seconds(Epoch.Add(-missed * time.Minute)))}
 	var others []plan.Object

@@ -99,10 +99,15 @@ func drawNode(t *rapid.T, name string) *corev1.Node {
 	if Rarely(t, "down", 4) {
 		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: Pick(t, "ready", corev1.ConditionUnknown, corev1.ConditionFalse)}}
 	}
-	node.Spec.Taints = Pick(t, "taints", nil, nil, nil,
+	node.Spec.Taints = Pick(t, "taints", nil, nil, nil, nil,
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoSchedule}},
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoExecute}},
-		[]corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}})
+		[]corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}},
+		[]corev1.Taint{{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoExecute}},
+		[]corev1.Taint{
+			{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoSchedule},
+			{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute},
+		})
 	return node
 }
 

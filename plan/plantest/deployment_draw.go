@@ -191,6 +191,10 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 		d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}
 	}
 	sizes := rapid.SliceOfN(rapid.SampledFrom([]int32{2, 1, 3, 4, 0, 5}), 1, 3).Draw(t, "sizes")
+	isEmptied := d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && rapid.Bool().Draw(t, "scaled to 0")
+	if isEmptied {
+		sizes = []int32{0, 0}
+	}
 	scaledFor := Pick(t, "scaled for", *d.Spec.Replicas, 6)
 	total := int32(0)
 	for _, size := range sizes {
@@ -223,6 +227,9 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 		others = append(others, rs)
 		if ready > 0 && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType { // its bound counts pods
 			others = append(others, podIn(available, rs.Name+"-0", "node-1", rs, rs.Spec.Template))
+		}
+		if isEmptied && i < len(sizes)-1 {
+			others = append(others, podIn(Pick(t, "last pod", failed, terminating), rs.Name+"-1", "node-1", rs, rs.Spec.Template))
 		}
 	}
 	policy := rollout.Policy{PodReplacementPolicy: Pick(t, "podReplacementPolicy", "", "", rollout.TerminationComplete)}

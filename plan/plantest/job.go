@@ -134,6 +134,7 @@ type jobPods struct {
 	toRelease   int
 	toCount     int // finished pods that have the finalizer
 	unprotected int // active pods without the finalizer
+	restarts    int // in running and pending pods, with the restartPolicy OnFailure
 
 	// What has succeeded and failed, whether it is counted, listed, or neither. An Indexed Job
 	// counts indexes.
@@ -169,6 +170,7 @@ func countJobPods(s Snapshot) jobPods {
 		case !controlled:
 			continue
 		}
+		count.restarts += countedRestarts(j, pod)
 		if !isFinished(pod) && pod.DeletionTimestamp != nil {
 			count.terminating++
 		} else if !isFinished(pod) && !isOrphan {
@@ -188,6 +190,18 @@ func countJobPods(s Snapshot) jobPods {
 		count.succeeded = len(count.indexes)
 	}
 	return count
+}
+
+// countedRestarts are the restarts of a pod that count against the backoffLimit.
+func countedRestarts(j *batchv1.Job, pod *corev1.Pod) (restarts int) {
+	mayRestart := pod.Status.Phase == corev1.PodRunning || pod.Status.Phase == corev1.PodPending
+	if !mayRestart || j.Spec.Template.Spec.RestartPolicy != corev1.RestartPolicyOnFailure {
+		return 0
+	}
+	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		restarts += int(container.RestartCount)
+	}
+	return restarts
 }
 
 // add counts a pod that the status does not know yet.

@@ -67,10 +67,7 @@ func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
 		if spec.BackoffLimitPerIndex != nil {
 			actions = append(actions, batchv1.PodFailurePolicyActionFailIndex)
 		}
-		spec.PodFailurePolicy = &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{
-			Action:      Pick(t, "action", actions...),
-			OnExitCodes: &batchv1.PodFailurePolicyOnExitCodesRequirement{Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: []int32{3}},
-		}}}
+		spec.PodFailurePolicy = onExitCode3(Pick(t, "action", actions...))
 	case "on failure":
 		spec.Template.Spec.RestartPolicy = corev1.RestartPolicyOnFailure
 	case "replaced once failed":
@@ -85,6 +82,11 @@ func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
 	if Rarely(t, "ttl", 4) {
 		spec.TTLSecondsAfterFinished = Pick(t, "ttlSecondsAfterFinished", new(int32(10)), new(int32(0)))
 	}
+}
+
+func onExitCode3(action batchv1.PodFailurePolicyAction) *batchv1.PodFailurePolicy {
+	codes := &batchv1.PodFailurePolicyOnExitCodesRequirement{Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: []int32{3}}
+	return &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{Action: action, OnExitCodes: codes}}}
 }
 
 func drawJobStatus(t *rapid.T, j *batchv1.Job) {
@@ -172,18 +174,25 @@ func varyJobPod(t *rapid.T, j *batchv1.Job, pod *corev1.Pod) {
 // drawRunningJob draws a Job that is far from its end, with too many or too few pods.
 func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 	j := at.Workload.(*batchv1.Job)
-	j.Spec.ActiveDeadlineSeconds, j.Spec.SuccessPolicy, j.Spec.BackoffLimit = nil, nil, new(int32(6))
+	j.Spec.ActiveDeadlineSeconds, j.Spec.SuccessPolicy, j.Spec.BackoffLimit = nil, nil, new(Pick[int32](t, "backoffLimit", 6, 6, 1))
 	if j.Spec.Completions != nil {
 		j.Spec.Completions = new(int32(5))
 	}
 	j.Status = batchv1.JobStatus{StartTime: new(seconds(Epoch.Add(-time.Hour)))}
+	hasIgnoredFailure := j.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever && Rarely(t, "ignored failure", 6)
+	if hasIgnoredFailure {
+		j.Spec.PodFailurePolicy = onExitCode3(batchv1.PodFailurePolicyActionIgnore)
+	}
 	withDefaults := j.DeepCopy()
 	setJobDefaults(withDefaults)
 	var others []plan.Object
 	for i := range Pick(t, "pods", 1, 2, 3, 4, 5, 0) {
 		name := fmt.Sprintf("train-%d", i)
 		pod := drawSimilarPod(t, name, j, withDefaults.Spec.Template)
-		if Rarely(t, "not active", 3) {
+		if hasIgnoredFailure && i == 0 {
+			pod = podIn(failed, name, "node-1", j, withDefaults.Spec.Template)
+			pod.Status.ContainerStatuses[0].State.Terminated.ExitCode = 3
+		} else if Rarely(t, "not active", 3) {
 			state := Pick(t, "state", failed, terminating, succeeded)
 			pod = podIn(state, name, "node-1", j, withDefaults.Spec.Template)
 			if state != terminating {

@@ -89,6 +89,24 @@ func (c *jobPods) checkBackoffLimit(created []*corev1.Pod) error {
 	return nil
 }
 
+// jobGivesUp: a Job fails for its backoffLimit if, and only if, it has more failures than that, or
+// as many restarts.
+func jobGivesUp(s Snapshot, result workloads.Result) error {
+	c := countJobPods(s)
+	limit := int(*c.job.Spec.BackoffLimit)
+	isOver := c.failed > limit || c.restarts >= max(1, limit)
+	isForLimit := func(c batchv1.JobCondition) bool { return c.Reason == batchv1.JobReasonBackoffLimitExceeded }
+	givesUp := !isEnding(c.job) && slices.ContainsFunc(result.Status.(batchv1.JobStatus).Conditions, isForLimit)
+	counts := fmt.Sprintf("failed pods: %d, restarts: %d, spec.backoffLimit: %d", c.failed, c.restarts, limit)
+	switch {
+	case isOver && c.goesOn(result):
+		return fmt.Errorf("the Job goes on, and has to fail (%s)", counts)
+	case givesUp && !isOver:
+		return fmt.Errorf("the Job fails with BackoffLimitExceeded too early (%s)", counts)
+	}
+	return nil
+}
+
 func onePodPerIndex(had, has jobPods) error {
 	before := podsAtIndexes(had)
 	for index, count := range podsAtIndexes(has) {

@@ -24,7 +24,8 @@ type Snapshot struct {
 	Undone []plan.Undone
 	Memory any
 
-	isShown bool // the snapshot is what a wrapper shows to its planner
+	isWrapped bool // the plan comes from a wrapper
+	isShown   bool // the snapshot is what the wrapper shows to its planner
 }
 
 // NewSnapshot returns a snapshot of these objects at [Epoch].

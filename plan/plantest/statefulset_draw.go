@@ -216,7 +216,7 @@ func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 		const missing podState = "missing"
 		state := available
 		if !isHealthy || !count.inRange(ordinal) {
-			state = Pick(t, "state", available, available, notReady, missing, justReady, pending, terminating, failed)
+			state = Pick(t, "state", available, available, notReady, missing, justReady, pending, terminating, failed, succeeded)
 		}
 		if isRecreated && rapid.Bool().Draw(t, "gone") {
 			state = missing

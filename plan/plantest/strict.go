@@ -19,7 +19,9 @@ import (
 // Strict makes the Subject of a built-in kind, such as [StatefulSets], check all that the package
 // of its planner documents:
 //
-//   - Order says which pods go first, and that a plan goes as far as the bounds allow.
+//   - Order says which pods go first, and that a plan goes as far as the bounds allow. Unless
+//     the planner is behind [Wrap], it also says when Recreate has to go on, when a rollout may time
+//     out, and when a Job has to fail.
 //   - Formulas has more bounds. Histories and the model checker check them, too.
 //   - Retries says that a refused action is tried again.
 //   - Half of the drawn snapshots are in the middle of an update or a scale-down. Some of these
@@ -39,6 +41,7 @@ func Strict(s Subject) Subject {
 		s.Order, midway = replicaSetOrder, drawScaleDown
 	case *appsv1.Deployment:
 		s.Order, midway = deploymentOrder, drawRollout
+		s.Order = both(s.Order, s.unlessWrapped(both(named("Order", recreateGoesOn), named("Deadline", deploymentDeadline))))
 	case *appsv1.DaemonSet:
 		s.Order, midway = named("UpdateOrder", daemonSetOrder), drawDaemonSetUpdate
 		s.Formulas = both(s.Formulas, named("FinishedPods", finishedDaemonPods))
@@ -47,6 +50,7 @@ func Strict(s Subject) Subject {
 		s.Formulas = both(statefulSetStatus, statefulSetBounds) // the plain Formulas have a part of the order
 	case *batchv1.Job:
 		s.Order, midway = named("Pace", jobOrder), drawRunningJob
+		s.Order = both(s.Order, s.unlessWrapped(named("BackoffLimit", jobGivesUp)))
 		s.Formulas = both(s.Formulas, jobBounds)
 	case *batchv1.CronJob:
 		s.Order, midway = named("History", cronJobOrder), drawMissedRuns
@@ -55,7 +59,7 @@ func Strict(s Subject) Subject {
 		panic(fmt.Sprintf("plantest: Strict needs the Subject of a built-in kind, and Start[0] is %T: "+
 			"for your own kind, set Subject.Order", workload))
 	}
-	s.Retries = true
+	s.Order, s.Retries = withAdviceOnOrder(s.Order), true
 	draw := s.Draw
 	s.Draw = func(t *rapid.T) Snapshot {
 		at := draw(t)
@@ -104,6 +108,27 @@ type planCheck = func(Snapshot, workloads.Result) error
 // named makes a check of plans a part of a guarantee.
 func named(name string, check planCheck) planCheck {
 	return func(at Snapshot, result workloads.Result) error { return guarantee(name, check(at, result)) }
+}
+
+// unlessWrapped spares wrappers a check. What a wrapper shows cannot break it, and a wrapper may
+// change the plan on purpose.
+func (s Subject) unlessWrapped(check planCheck) planCheck {
+	return func(at Snapshot, result workloads.Result) error {
+		if at.isWrapped || s.wrapped != nil {
+			return nil
+		}
+		return check(at, result)
+	}
+}
+
+// withAdviceOnOrder tells the author of another order what to do.
+func withAdviceOnOrder(order planCheck) planCheck {
+	return func(at Snapshot, result workloads.Result) error {
+		if err := order(at, result); err != nil {
+			return fmt.Errorf("%w (if you change the order on purpose, set Subject.Order to your own rule after Strict)", err)
+		}
+		return nil
+	}
 }
 
 // both checks a plan twice. The first check may be nil.
