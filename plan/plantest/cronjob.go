@@ -3,6 +3,7 @@ package plantest
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -95,12 +96,19 @@ func tickTemplate() batchv1.JobTemplateSpec {
 
 // isDue says at which minutes on the wall a schedule is due.
 var isDue = map[string]func(wall time.Time) bool{
-	"* * * * *":     func(time.Time) bool { return true },
-	"*/2 * * * *":   func(wall time.Time) bool { return wall.Minute()%2 == 0 },
-	"59 11 * * *":   func(wall time.Time) bool { return wall.Hour() == 11 && wall.Minute() == 59 },
-	"58,59 * * * *": func(wall time.Time) bool { return wall.Minute() >= 58 },
-	"@hourly":       func(wall time.Time) bool { return wall.Minute() == 0 },
-	"0 0 31 2 *":    func(time.Time) bool { return false },
+	"* * * * *":         func(time.Time) bool { return true },
+	"*/2 * * * *":       func(wall time.Time) bool { return wall.Minute()%2 == 0 },
+	"59 11 * * *":       func(wall time.Time) bool { return wall.Hour() == 11 && wall.Minute() == 59 },
+	"58,59 * * * *":     func(wall time.Time) bool { return wall.Minute() >= 58 },
+	"@hourly":           func(wall time.Time) bool { return wall.Minute() == 0 },
+	"@daily":            func(wall time.Time) bool { return wall.Hour()+wall.Minute() == 0 },
+	"7/10 9-17 * * ?":   func(wall time.Time) bool { return wall.Minute()%10 == 7 && wall.Hour() >= 9 && wall.Hour() <= 17 },
+	"* * * MAR-dec sun": func(wall time.Time) bool { return wall.Month() >= time.March && wall.Weekday() == time.Sunday },
+	"* * 1 * mon":       func(wall time.Time) bool { return wall.Day() == 1 || wall.Weekday() == time.Monday },
+	"0 * 2 * sun": func(wall time.Time) bool {
+		return wall.Minute() == 0 && (wall.Day() == 2 || wall.Weekday() == time.Sunday)
+	},
+	"0 0 31 2 *": func(time.Time) bool { return false },
 }
 
 // jobOf is the name of the Job for a run.
@@ -193,8 +201,15 @@ func countTicks(s Snapshot) ticks {
 	return count
 }
 
-// latestRun goes back from now, minute by minute, to the last run or the creation.
+// latestRun goes back from now, minute by minute, to the last run or the creation. An interval counts
+// from there.
 func latestRun(c *batchv1.CronJob, since, now time.Time) time.Time {
+	if text, isInterval := strings.CutPrefix(c.Spec.Schedule, "@every "); isInterval {
+		if every, _ := time.ParseDuration(text); now.Sub(since) >= every {
+			return since.Add(now.Sub(since).Truncate(every))
+		}
+		return time.Time{}
+	}
 	zone, _ := time.LoadLocation(cronjob.TimeZone(c))
 	for run := now.Truncate(time.Minute); run.After(since); run = run.Add(-time.Minute) {
 		if isDue[c.Spec.Schedule](run.In(zone)) {

@@ -2,6 +2,7 @@ package plantest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -32,6 +33,18 @@ func drawCronJob(t *rapid.T) Snapshot {
 			JobTemplate:                tickTemplate(),
 		},
 	}
+	if rapid.Bool().Draw(t, "any schedule") {
+		c.Spec.Schedule = Pick(t, "schedule", append(slices.Sorted(maps.Keys(isDue)), "@every 1m", "@every 1m30s")...)
+	}
+	drawNotes(t, &c.ObjectMeta)
+	drawTemplateNotes(t, &c.Spec.JobTemplate.ObjectMeta)
+	drawNotes(t, &c.Spec.JobTemplate.Spec.Template.ObjectMeta)
+	if Rarely(t, "template from a Job", 8) {
+		c.Spec.JobTemplate.Name = "tick-1"
+		const longAgo = "2020-01-01T00:00:00Z"
+		metav1.SetMetaDataAnnotation(&c.Spec.JobTemplate.ObjectMeta, batchv1.CronJobScheduledTimestampAnnotation, longAgo)
+	}
+	c.Spec.JobTemplate.Spec.BackoffLimit = Pick(t, "backoffLimit", nil, new(int32(1)))
 	if Rarely(t, "own kind", 6) {
 		c.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Chime"}
 	}
@@ -40,6 +53,9 @@ func drawCronJob(t *rapid.T) Snapshot {
 	}
 	if !Rarely(t, "never ran", 4) {
 		c.Status.LastScheduleTime = new(Past(t, "last run"))
+	}
+	if Rarely(t, "the clock went back", 12) {
+		c.Status.LastScheduleTime = new(seconds(Epoch.Add(time.Minute)))
 	}
 	if Rarely(t, "succeeded before", 3) {
 		c.Status.LastSuccessfulTime = new(Past(t, "last success"))
@@ -62,6 +78,9 @@ func drawCronJob(t *rapid.T) Snapshot {
 			c.Status.Active = append(c.Status.Active, corev1.ObjectReference{
 				APIVersion: "batch/v1", Kind: "Job", Namespace: j.Namespace, Name: j.Name, UID: j.UID, ResourceVersion: "5",
 			})
+			if Rarely(t, "the list names a predecessor", 8) {
+				c.Status.Active[len(c.Status.Active)-1].UID = "uid-before-" + j.UID
+			}
 		}
 	}
 	return NewSnapshot(policy, c, others...)
@@ -83,6 +102,11 @@ func drawTick(t *rapid.T, i int, c *batchv1.CronJob, owner metav1.OwnerReference
 		fallthrough
 	case batchv1.JobFailed:
 		j.Status.Conditions = []batchv1.JobCondition{{Type: how, Status: corev1.ConditionTrue}}
+	default: // none of these is an end
+		j.Status.Conditions = Pick(t, "conditions", nil, nil,
+			[]batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionFalse}},
+			[]batchv1.JobCondition{{Type: batchv1.JobFailureTarget, Status: corev1.ConditionTrue}},
+			[]batchv1.JobCondition{{Type: batchv1.JobSuspended, Status: corev1.ConditionTrue}})
 	}
 	return j
 }

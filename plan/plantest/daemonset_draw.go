@@ -26,7 +26,7 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "web", UID: "uid-of-web", Generation: 3},
 		Spec: appsv1.DaemonSetSpec{
 			MinReadySeconds:      Pick[int32](t, "minReadySeconds", 0, 0, 5, 10),
-			Selector:             selectApp("web"),
+			Selector:             drawSelector(t),
 			Template:             webTemplate(),
 			RevisionHistoryLimit: Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1))),
 			UpdateStrategy: Pick(t, "strategy", appsv1.DaemonSetUpdateStrategy{}, rollingUpdate("1", "0"), rollingUpdate("34%", "0"),
@@ -34,14 +34,13 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 				appsv1.DaemonSetUpdateStrategy{Type: appsv1.OnDeleteDaemonSetStrategyType}),
 		},
 	}
-	switch spec := &ds.Spec.Template.Spec; Pick(t, "nodes", "all", "all", "all", "with a label", "tainted") {
-	case "with a label":
-		spec.NodeSelector = map[string]string{"disk": "ssd"}
-	case "tainted":
-		spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
-	}
+	drawPlacement(t, &ds.Spec.Template.Spec)
+	drawNotes(t, &ds.ObjectMeta)
+	drawTemplateNotes(t, &ds.Spec.Template.ObjectMeta)
 	if Rarely(t, "own kind", 6) {
 		ds.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Fleet"}
+	} else if rapid.Bool().Draw(t, "template generation") {
+		metav1.SetMetaDataAnnotation(&ds.ObjectMeta, appsv1.DeprecatedTemplateGeneration, "2")
 	}
 	if Rarely(t, "deleted", 10) {
 		ds.DeletionTimestamp, ds.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
@@ -51,6 +50,7 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 		ds.Status.DesiredNumberScheduled = count.Draw(t, "status.desiredNumberScheduled")
 		ds.Status.NumberAvailable = count.Draw(t, "status.numberAvailable")
 		ds.Status.ObservedGeneration = Pick[int64](t, "status.observedGeneration", 3, 2, 0)
+		ds.Status.CollisionCount = Pick(t, "status.collisionCount", nil, new(int32(1)))
 		ds.Status.Conditions = Pick(t, "conditions", nil, []appsv1.DaemonSetCondition{{Type: "Inspected", Status: corev1.ConditionTrue}})
 	}
 	owner := *metav1.NewControllerRef(ds, ds.GroupVersionKind())
@@ -76,6 +76,9 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 		}
 		if pod.Labels != nil {
 			pod.Labels[appsv1.ControllerRevisionHashLabelKey] = Pick(t, "hash", hashes...)
+			if generation := Pick(t, "template generation", "", "", "1", "2"); generation != "" {
+				pod.Labels[generationLabel] = generation
+			}
 		}
 		if pod.Spec.NodeName == "" {
 			pod.Spec.Affinity = daemonset.NewPod(ds, Pick(t, "made for", "node-1", "node-2", "node-4")).Spec.Affinity
@@ -86,9 +89,44 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 	s := NewSnapshot(policy, ds, others...)
 	if Rarely(t, "a pod has failed before", 4) {
 		failure := daemonset.Failure{Pod: "uid-of-a-former-pod", Deleted: Epoch.Add(-time.Second), Retry: Epoch.Add(time.Second)}
-		s.Memory = daemonset.Memory{Generation: 3, Failures: map[string]daemonset.Failure{"node-1": failure}}
+		failures := map[string]daemonset.Failure{"node-1": failure, "node-2": failure, "node-3": failure}
+		s.Memory = daemonset.Memory{Generation: Pick[int64](t, "generation of the failure", 3, 3, 2), Failures: failures}
 	}
 	return s
+}
+
+// drawPlacement draws one way in which a template chooses its nodes.
+func drawPlacement(t *rapid.T, spec *corev1.PodSpec) {
+	switch Pick(t, "nodes", "all", "all", "all", "with a label", "tainted", "by affinity", "by name", "one taint", "host network") {
+	case "with a label":
+		spec.NodeSelector = map[string]string{"disk": "ssd"}
+	case "tainted":
+		spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
+	case "by affinity":
+		operator := Pick(t, "operator", corev1.NodeSelectorOpIn, corev1.NodeSelectorOpNotIn)
+		terms := []corev1.NodeSelectorTerm{
+			{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "disk", Operator: operator, Values: []string{"ssd"}}}},
+			{MatchFields: []corev1.NodeSelectorRequirement{
+				{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{"node-1"}},
+			}},
+		}
+		spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+			RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: terms[:Pick(t, "terms", 1, 2)]},
+		}}
+	case "by name":
+		spec.NodeName = "node-1"
+	case "one taint":
+		spec.Tolerations = []corev1.Toleration{Pick(t, "toleration",
+			corev1.Toleration{Key: "dedicated", Effect: corev1.TaintEffectNoExecute},
+			corev1.Toleration{Key: "dedicated", Value: "db"},
+			corev1.Toleration{
+				Key: corev1.TaintNodeNotReady, Operator: corev1.TolerationOpExists,
+				Effect: corev1.TaintEffectNoExecute, TolerationSeconds: new(int64(5)),
+			},
+		)}
+	case "host network":
+		spec.HostNetwork = true
+	}
 }
 
 func drawNode(t *rapid.T, name string) *corev1.Node {
@@ -102,6 +140,10 @@ func drawNode(t *rapid.T, name string) *corev1.Node {
 	node.Spec.Taints = Pick(t, "taints", nil, nil, nil, nil,
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoSchedule}},
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoExecute}},
+		[]corev1.Taint{{Key: "dedicated", Value: "db", Effect: corev1.TaintEffectNoSchedule}},
+		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectPreferNoSchedule}},
+		[]corev1.Taint{{Key: corev1.TaintNodeDiskPressure, Effect: corev1.TaintEffectNoSchedule}},
+		[]corev1.Taint{{Key: corev1.TaintNodeNetworkUnavailable, Effect: corev1.TaintEffectNoSchedule}},
 		[]corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}},
 		[]corev1.Taint{{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoExecute}},
 		[]corev1.Taint{
@@ -111,10 +153,13 @@ func drawNode(t *rapid.T, name string) *corev1.Node {
 	return node
 }
 
-// drawRevision draws a revision of the template with one of three images.
+// drawRevision draws a revision of the template with one of three images. Its notes may differ, too.
 func drawRevision(t *rapid.T, name string, owner metav1.OwnerReference, template corev1.PodTemplateSpec) *appsv1.ControllerRevision {
 	held := template.DeepCopy()
 	held.Spec.Containers[0].Image = Pick(t, "image", template.Spec.Containers[0].Image, "web:old", "web:older")
+	if Rarely(t, "other notes", 6) {
+		drawTemplateNotes(t, &held.ObjectMeta)
+	}
 	data, err := revisions.Data(held)
 	if err != nil {
 		t.Fatal(err)
@@ -131,7 +176,8 @@ func drawRevision(t *rapid.T, name string, owner metav1.OwnerReference, template
 // drawDaemonSetUpdate draws up to five nodes. Most have an old pod, and some an updated pod, too.
 func drawDaemonSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 	ds := at.Workload.(*appsv1.DaemonSet)
-	ds.Spec.Template.Spec.NodeSelector = nil
+	spec := &ds.Spec.Template.Spec
+	spec.NodeSelector, spec.Affinity, spec.NodeName = nil, nil, ""
 	ds.Spec.UpdateStrategy = Pick(t, "strategy",
 		rollingUpdate("2", "0"), rollingUpdate("0", "2"), rollingUpdate("1", "0"), rollingUpdate("0", "1"))
 	policy, _ := at.Policy.(daemonset.Policy)
@@ -146,6 +192,9 @@ func drawDaemonSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 			node.Spec.Taints = []corev1.Taint{{Key: "dedicated", Effect: effect}}
 		}
 		states := []podState{available, available, available, available, available, notReady, justReady, terminating}
+		if at.Memory != nil {
+			states = append(states, failed, failed, failed)
+		}
 		if policy.IgnoreDownNodes && Rarely(t, "down", 3) {
 			since := Pick(t, "down since", Past(t, "since"), seconds(Epoch.Add(-30*time.Second)))
 			node.Status.Conditions = []corev1.NodeCondition{

@@ -20,7 +20,9 @@ import (
 )
 
 func daemonSetStep(before, after Snapshot) error {
-	hashes := currentHashes(before, after)
+	hashesBefore, _ := currentHashes(before)
+	hashesAfter, _ := currentHashes(after)
+	hashes := slices.Concat(hashesBefore, hashesAfter)
 	had, has := countDaemonPods(before, hashes), countDaemonPods(after, hashes)
 	policy, _ := before.Policy.(daemonset.Policy)
 	return errors.Join(
@@ -111,14 +113,13 @@ func (p daemonPlan) checkPlacement() error {
 	if max(created, deleted) > p.burst {
 		return fmt.Errorf("%d pods are created and %d deleted, and the burst is %d", created, deleted, p.burst)
 	}
-	hasRevision := len(p.hashes) > 0
-	if created > 0 && !hasRevision {
+	if created > 0 && !p.hasRevision {
 		return errors.New("a pod is created before its revision")
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.byName)) {
 		n := p.byName[name]
 		lacksPod := n.shouldRun && len(n.own) == 0 && !n.hasOrphan
-		if lacksPod && hasRevision && !p.created[name] && created < p.burst {
+		if lacksPod && p.hasRevision && !p.created[name] && created < p.burst {
 			return fmt.Errorf("%s gets no pod", name)
 		}
 		for _, pod := range n.own {
@@ -155,6 +156,7 @@ type daemonPlan struct {
 	daemonNodes
 	policy                   daemonset.Policy
 	hashes                   []string
+	hasRevision              bool
 	maxUnavailable, maxSurge int
 	created                  map[string]bool // by node
 	deleted                  map[types.UID]bool
@@ -163,7 +165,8 @@ type daemonPlan struct {
 }
 
 func observeDaemonPlan(s Snapshot, result workloads.Result) daemonPlan {
-	p := daemonPlan{Snapshot: s, hashes: currentHashes(s), created: map[string]bool{}, deleted: deletedBy(result, "Pod")}
+	p := daemonPlan{Snapshot: s, created: map[string]bool{}, deleted: deletedBy(result, "Pod")}
+	p.hashes, p.hasRevision = currentHashes(s)
 	p.daemonNodes = countDaemonPods(s, p.hashes)
 	p.policy, _ = s.Policy.(daemonset.Policy)
 	p.maxUnavailable, p.maxSurge = p.limits(p.desired)
@@ -176,7 +179,7 @@ func observeDaemonPlan(s Snapshot, result workloads.Result) daemonPlan {
 }
 
 func (p daemonPlan) isUpdated(pod *corev1.Pod) bool {
-	return slices.Contains(p.hashes, pod.Labels[hashLabel])
+	return isUpdatedPod(p.ds, p.hashes, pod)
 }
 
 func (p daemonPlan) isAvailable(pod *corev1.Pod) bool {
@@ -227,7 +230,7 @@ func finishedDaemonPods(s Snapshot, result workloads.Result) error {
 // to be deleted or adopted for another reason.
 func daemonSetOrder(s Snapshot, result workloads.Result) error {
 	p := observeDaemonPlan(s, result)
-	if p.ds.DeletionTimestamp != nil || len(p.hashes) == 0 || p.maxUnavailable+p.maxSurge == 0 || !p.isTidy() {
+	if p.ds.DeletionTimestamp != nil || !p.hasRevision || p.maxUnavailable+p.maxSurge == 0 || !p.isTidy() {
 		return nil
 	}
 	var inLine, misplaced []string // nodes whose only pod is old and available
@@ -337,7 +340,7 @@ func compareDaemonSetStatus(s Snapshot, count daemonNodes, hashes []string, got 
 			return cmp.Or(cmp.Compare(isScheduled(b), isScheduled(a)), a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 		})
 		want.CurrentNumberScheduled++
-		if slices.Contains(hashes, first.Labels[appsv1.ControllerRevisionHashLabelKey]) {
+		if isUpdatedPod(count.ds, hashes, first) {
 			want.UpdatedNumberScheduled++
 		}
 		if isReady(first) && !isFinished(first) {
@@ -358,14 +361,14 @@ func compareDaemonSetStatus(s Snapshot, count daemonNodes, hashes []string, got 
 // daemonSetGoal: each node that should run the pod has one that is updated and available, and the
 // status says so. With the strategy OnDelete old pods stay.
 func daemonSetGoal(s Snapshot) error {
-	hashes := currentHashes(s)
+	hashes, hasRevision := currentHashes(s)
 	count := countDaemonPods(s, hashes)
 	switch {
 	case count.ds.DeletionTimestamp != nil:
 		return errors.New("the DaemonSet is being deleted")
 	case count.strays > 0:
 		return fmt.Errorf("%d pods are to be adopted or released", count.strays)
-	case len(hashes) == 0:
+	case !hasRevision:
 		return errors.New("no revision holds the template")
 	}
 	for _, name := range slices.Sorted(maps.Keys(count.byName)) {

@@ -30,7 +30,7 @@ func drawDeployment(t *rapid.T) Snapshot {
 		Spec: appsv1.DeploymentSpec{
 			Replicas:                Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(5)), new(int32(1)), new(int32(0)), nil),
 			MinReadySeconds:         Pick[int32](t, "minReadySeconds", 0, 0, 5),
-			Selector:                selectApp("web"),
+			Selector:                drawSelector(t),
 			Template:                drawVersion(t),
 			Strategy:                drawStrategy(t),
 			Paused:                  Rarely(t, "paused", 6),
@@ -38,6 +38,11 @@ func drawDeployment(t *rapid.T) Snapshot {
 			ProgressDeadlineSeconds: Pick(t, "progressDeadlineSeconds", nil, new(int32(60)), new(int32(2147483647))),
 		},
 	}
+	if Rarely(t, "no revision", 6) {
+		d.Annotations = nil
+	}
+	drawNotes(t, &d.ObjectMeta)
+	drawTemplateNotes(t, &d.Spec.Template.ObjectMeta)
 	if Rarely(t, "own kind", 6) {
 		d.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Site"}
 	}
@@ -46,11 +51,13 @@ func drawDeployment(t *rapid.T) Snapshot {
 	}
 	if rapid.Bool().Draw(t, "status") {
 		drawDeploymentStatus(t, &d.Status)
+		if d.Kind != "Deployment" && rapid.Bool().Draw(t, "metav1.Condition") { // that type lacks the field
+			d.Status.Conditions[0].LastUpdateTime = metav1.Time{}
+		}
 	}
 	var others []plan.Object
 	for i := range rapid.IntRange(0, 4).Draw(t, "ReplicaSets") {
-		desired, _, _ := deploymentLimits(d)
-		rs, pods := drawMember(t, fmt.Sprintf("web-%d", i), *metav1.NewControllerRef(d, d.GroupVersionKind()), strconv.Itoa(desired))
+		rs, pods := drawMember(t, fmt.Sprintf("web-%d", i), d)
 		others = append(others, rs)
 		for _, pod := range pods {
 			others = append(others, pod)
@@ -114,23 +121,38 @@ func drawDeploymentStatus(t *rapid.T, status *appsv1.DeploymentStatus) {
 	status.ReadyReplicas = count("status.readyReplicas", status.Replicas)
 	status.AvailableReplicas = count("status.availableReplicas", status.ReadyReplicas)
 	status.CollisionCount = Pick(t, "status.collisionCount", nil, new(int32(1)))
-	reason := Pick(t, "reason", "ReplicaSetUpdated", "NewReplicaSetAvailable", "DeploymentPaused", "ProgressDeadlineExceeded")
+	reason := Pick(t, "reason", "ReplicaSetUpdated", "NewReplicaSetAvailable", "DeploymentPaused", "ProgressDeadlineExceeded",
+		"NewReplicaSetCreated", "FoundNewReplicaSet", "DeploymentResumed", "ReplicaSetCreateError")
+	status.TerminatingReplicas = Pick(t, "status.terminatingReplicas", nil, new(int32(0)), new(int32(2)))
 	value := corev1.ConditionTrue
 	switch reason {
-	case "DeploymentPaused":
+	case "DeploymentPaused", "DeploymentResumed":
 		value = corev1.ConditionUnknown
-	case "ProgressDeadlineExceeded":
+	case "ProgressDeadlineExceeded", "ReplicaSetCreateError":
 		value = corev1.ConditionFalse
 	}
 	status.Conditions = []appsv1.DeploymentCondition{{
 		Type: appsv1.DeploymentProgressing, Status: value, Reason: reason,
 		LastUpdateTime: Past(t, "progress"), LastTransitionTime: Past(t, "progressing since"),
+		Message: Pick(t, "message", "", `ReplicaSet "web-0"`, `ReplicaSet "web-1"`),
 	}}
+	for _, c := range []appsv1.DeploymentCondition{
+		{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue, Reason: "MinimumReplicasAvailable"},
+		{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "forbidden"},
+		{Type: "Inspected", Status: corev1.ConditionFalse},
+	} {
+		if Rarely(t, string(c.Type), 3) {
+			c.LastUpdateTime = Past(t, "since")
+			c.LastTransitionTime = c.LastUpdateTime
+			status.Conditions = append(status.Conditions, c)
+		}
+	}
 }
 
 // drawMember draws a ReplicaSet with some pods. Its status may be older than the pods. But if it
 // knows the spec, no more pods exist than it says or spec.replicas allows.
-func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired string) (*appsv1.ReplicaSet, []*corev1.Pod) {
+func drawMember(t *rapid.T, name string, d *appsv1.Deployment) (*appsv1.ReplicaSet, []*corev1.Pod) {
+	owner, desired := controllerRef(d), fmt.Sprint(generic.Deref(d.Spec.Replicas, 1))
 	meta := metav1.ObjectMeta{
 		Namespace: metav1.NamespaceDefault, Name: name, UID: types.UID("uid-of-" + name), CreationTimestamp: Past(t, "created"),
 		Labels: map[string]string{"app": "web"}, OwnerReferences: []metav1.OwnerReference{owner},
@@ -151,6 +173,9 @@ func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired st
 	}
 	rs := &appsv1.ReplicaSet{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"}, ObjectMeta: meta}
 	rs.Spec.Template = drawVersion(t)
+	if !Rarely(t, "other notes", 4) {
+		rs.Spec.Template.ObjectMeta = *d.Spec.Template.ObjectMeta.DeepCopy()
+	}
 	rs.Spec.Template.Labels["pod-template-hash"] = name
 	rs.Spec.Selector = &metav1.LabelSelector{MatchLabels: rs.Spec.Template.Labels}
 	rs.Spec.Replicas = Pick(t, "replicas", new(int32(2)), new(int32(0)), new(int32(1)), new(int32(3)), new(int32(5)))
@@ -166,6 +191,7 @@ func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired st
 		}
 	})
 	rs.Status = appsv1.ReplicaSetStatus{ObservedGeneration: 4, TerminatingReplicas: Pick(t, "status.terminatingReplicas", new(int32(0)), nil, new(int32(1)))}
+	varyMember(t, rs)
 	if isEmpty {
 		rs.Spec.Replicas = new(int32(0))
 		return rs, pods
@@ -180,6 +206,22 @@ func drawMember(t *rapid.T, name string, owner metav1.OwnerReference, desired st
 	rs.Status.ReadyReplicas = rapid.Int32Range(0, rs.Status.Replicas).Draw(t, "status.readyReplicas")
 	rs.Status.AvailableReplicas = Pick(t, "status.availableReplicas", rs.Status.ReadyReplicas, rs.Status.ReadyReplicas/2, 0)
 	return rs, pods
+}
+
+// varyMember draws what a ReplicaSet has got from its Deployment, and what it reports to it.
+func varyMember(t *rapid.T, rs *appsv1.ReplicaSet) {
+	drawNotes(t, &rs.ObjectMeta)
+	rs.Spec.MinReadySeconds = Pick[int32](t, "minReadySeconds", 0, 0, 5)
+	if Rarely(t, "rolled back to", 4) {
+		full := strings.Repeat("1,", 999) + "10" // Kubernetes cuts this annotation at 2,000 characters
+		rs.Annotations["deployment.kubernetes.io/revision-history"] = Pick(t, "former revisions", "1", full)
+	}
+	if Rarely(t, "failure", 5) {
+		rs.Status.Conditions = []appsv1.ReplicaSetCondition{{
+			Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, LastTransitionTime: Past(t, "failing since"),
+			Reason: Pick(t, "reason", "FailedCreate", "FailedDelete"), Message: "forbidden for " + rs.Name,
+		}}
+	}
 }
 
 // drawRollout draws up to three ReplicaSets whose statuses are up to date. Sometimes spec.replicas
@@ -223,6 +265,10 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 		rs.Status = appsv1.ReplicaSetStatus{
 			ObservedGeneration: 1, Replicas: pods, ReadyReplicas: ready, AvailableReplicas: ready,
 			TerminatingReplicas: new(Pick[int32](t, "terminating", 0, 0, 1)),
+		}
+		varyMember(t, rs)
+		if i == len(sizes)-1 && Rarely(t, "being deleted", 10) {
+			rs.DeletionTimestamp, rs.Finalizers = new(Past(t, "deleted at")), []string{metav1.FinalizerDeleteDependents}
 		}
 		others = append(others, rs)
 		if ready > 0 && d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType { // its bound counts pods

@@ -58,8 +58,11 @@ func DrawMetadata(t *rapid.T, name string, owner metav1.OwnerReference, labels m
 	case "none":
 		meta.Labels = nil
 	}
+	if meta.Labels != nil {
+		drawNotes(t, &meta)
+	}
 	if Rarely(t, "finalizer", 8) {
-		meta.Finalizers = []string{"example.com/keep"}
+		meta.Finalizers = []string{keepFinalizer}
 	}
 	if Rarely(t, "deleted", 5) {
 		meta.DeletionTimestamp, meta.DeletionGracePeriodSeconds = new(Past(t, "deleted at")), new(int64(30))
@@ -106,7 +109,7 @@ func drawPod(t *rapid.T, name string, owner metav1.OwnerReference, template core
 	pod := &corev1.Pod{ObjectMeta: DrawMetadata(t, name, owner, template.Labels), Spec: *template.Spec.DeepCopy()}
 	pod.Spec.NodeName = Pick(t, "node", "", "node-1", "node-1", "node-2", "node-3")
 	if cost := Pick(t, "deletion cost", "", "", "", "", "5", "-5", "+1", "many"); cost != "" {
-		pod.Annotations = map[string]string{corev1.PodDeletionCost: cost}
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, corev1.PodDeletionCost, cost)
 	}
 	if Rarely(t, "other image", 6) {
 		pod.Spec.Containers[0].Image = "other"
@@ -151,7 +154,20 @@ func drawSimilarPod(t *rapid.T, name string, owner plan.Object, template corev1.
 	}
 	restarts := Pick[int32](t, "restarts", 0, 0, 0, 1)
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "main", RestartCount: restarts}}
+	for _, container := range pod.Spec.InitContainers {
+		status := corev1.ContainerStatus{Name: container.Name, RestartCount: Pick[int32](t, "restarts", 0, 1, 2)}
+		pod.Status.InitContainerStatuses = append(pod.Status.InitContainerStatuses, status)
+	}
 	return pod
+}
+
+// drawInitContainers draws none, a sidecar, or one that ends before the main container starts.
+func drawInitContainers(t *rapid.T) []corev1.Container {
+	if !Rarely(t, "init container", 3) {
+		return nil
+	}
+	restartPolicy := Pick(t, "restartPolicy", new(corev1.ContainerRestartPolicyAlways), nil)
+	return []corev1.Container{{Name: "side", Image: "side:1", RestartPolicy: restartPolicy}}
 }
 
 // drawUpToAWeek draws whole hours. The rule of a wrapper may depend on the hour, or on the day.

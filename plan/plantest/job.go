@@ -9,8 +9,10 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/job"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -113,7 +115,7 @@ func setJobDefaults(j *batchv1.Job) {
 	}
 	if spec.ManualSelector == nil {
 		spec.ManualSelector = new(false)
-		spec.Template.Labels = jobLabels(j)
+		spec.Template.Labels = labels.Merge(spec.Template.Labels, jobLabels(j))
 		spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{batchv1.ControllerUidLabel: string(j.UID)}}
 	}
 }
@@ -225,12 +227,28 @@ func (c *jobPods) replacesOnlyFailed() bool {
 	return *c.job.Spec.PodReplacementPolicy == batchv1.Failed
 }
 
+// ignoresFailure: the first rule that matches decides.
 func ignoresFailure(j *batchv1.Job, pod *corev1.Pod) bool {
-	policy := j.Spec.PodFailurePolicy
-	return policy != nil && policy.Rules[0].Action == batchv1.PodFailurePolicyActionIgnore &&
-		slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
-			return c.State.Terminated != nil && c.State.Terminated.ExitCode == 3
-		})
+	for _, rule := range generic.Deref(j.Spec.PodFailurePolicy, batchv1.PodFailurePolicy{}).Rules {
+		codes := rule.OnExitCodes
+		hasCode := func(c corev1.ContainerStatus) bool {
+			end := c.State.Terminated
+			return codes != nil && end != nil && end.ExitCode != 0 && generic.Deref(codes.ContainerName, c.Name) == c.Name &&
+				slices.Contains(codes.Values, end.ExitCode) == (codes.Operator == batchv1.PodFailurePolicyOnExitCodesOpIn)
+		}
+		hasCondition := func(c corev1.PodCondition) bool {
+			return slices.Contains(rule.OnPodConditions, batchv1.PodFailurePolicyOnPodConditionsPattern{Type: c.Type, Status: c.Status})
+		}
+		if slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), hasCode) ||
+			slices.ContainsFunc(pod.Status.Conditions, hasCondition) {
+			return rule.Action == batchv1.PodFailurePolicyActionIgnore
+		}
+	}
+	return false
+}
+
+func isManagedElsewhere(j *batchv1.Job) bool {
+	return generic.Deref(j.Spec.ManagedBy, batchv1.JobControllerName) != batchv1.JobControllerName
 }
 
 // desired is the most pods that may be active.

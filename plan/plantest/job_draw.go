@@ -2,6 +2,7 @@ package plantest
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -30,9 +31,18 @@ func drawJob(t *rapid.T) Snapshot {
 	if Rarely(t, "own kind", 6) {
 		j.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Errand"}
 	}
+	drawNotes(t, &j.ObjectMeta)
+	drawTemplateNotes(t, &j.Spec.Template.ObjectMeta)
+	j.Spec.Template.Spec.InitContainers = drawInitContainers(t)
+	if Rarely(t, "own variable", 6) {
+		j.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: Pick(t, "variable", "MODE", indexVariable), Value: "7"}}
+	}
+	if Rarely(t, "managedBy", 8) {
+		j.Spec.ManagedBy = new(Pick(t, "manager", batchv1.JobControllerName, "example.com/queue"))
+	}
 	podLabels := jobLabels(j)
 	if rapid.Bool().Draw(t, "manual selector") {
-		j.Spec.ManualSelector, j.Spec.Selector, podLabels = new(true), selectApp("web"), j.Spec.Template.Labels
+		j.Spec.ManualSelector, j.Spec.Selector, podLabels = new(true), drawSelector(t), j.Spec.Template.Labels
 	}
 	drawJobPolicies(t, &j.Spec)
 	drawJobStatus(t, j)
@@ -44,7 +54,16 @@ func drawJob(t *rapid.T) Snapshot {
 	for _, pod := range DrawPods(t, 6, owner, template, func(t *rapid.T, _ int, pod *corev1.Pod) { varyJobPod(t, j, pod) }) {
 		others = append(others, pod)
 	}
-	return NewSnapshot(policy, j, others...)
+	return jobSnapshot(t, policy, j, others)
+}
+
+func jobSnapshot(t *rapid.T, policy any, j *batchv1.Job, pods []plan.Object) Snapshot {
+	for _, pod := range pods {
+		drawEnd(t, pod.(*corev1.Pod))
+	}
+	at := NewSnapshot(policy, j, pods...)
+	at.isUnusual = isManagedElsewhere(j) // it never gets a pod
+	return at
 }
 
 func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
@@ -63,11 +82,7 @@ func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
 	}
 	switch Pick(t, "pods", "", "", "", "failure policy", "on failure", "replaced once failed") {
 	case "failure policy":
-		actions := []batchv1.PodFailurePolicyAction{batchv1.PodFailurePolicyActionIgnore, batchv1.PodFailurePolicyActionFailJob, batchv1.PodFailurePolicyActionCount}
-		if spec.BackoffLimitPerIndex != nil {
-			actions = append(actions, batchv1.PodFailurePolicyActionFailIndex)
-		}
-		spec.PodFailurePolicy = onExitCode3(Pick(t, "action", actions...))
+		spec.PodFailurePolicy = drawFailurePolicy(t, spec)
 	case "on failure":
 		spec.Template.Spec.RestartPolicy = corev1.RestartPolicyOnFailure
 	case "replaced once failed":
@@ -84,9 +99,57 @@ func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {
 	}
 }
 
-func onExitCode3(action batchv1.PodFailurePolicyAction) *batchv1.PodFailurePolicy {
-	codes := &batchv1.PodFailurePolicyOnExitCodesRequirement{Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: []int32{3}}
-	return &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{Action: action, OnExitCodes: codes}}}
+func drawFailurePolicy(t *rapid.T, spec *batchv1.JobSpec) *batchv1.PodFailurePolicy {
+	actions := []batchv1.PodFailurePolicyAction{
+		batchv1.PodFailurePolicyActionIgnore, batchv1.PodFailurePolicyActionFailJob, batchv1.PodFailurePolicyActionCount,
+	}
+	if spec.BackoffLimitPerIndex != nil {
+		actions = slices.Insert(actions, 0, batchv1.PodFailurePolicyActionFailIndex)
+	}
+	rules := make([]batchv1.PodFailurePolicyRule, Pick(t, "rules", 1, 2))
+	for i := range rules {
+		rules[i].Action = Pick(t, "action", actions...)
+		if Rarely(t, "onPodConditions", 3) {
+			disrupted := batchv1.PodFailurePolicyOnPodConditionsPattern{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue}
+			rules[i].OnPodConditions = append(rules[i].OnPodConditions, disrupted)
+			continue
+		}
+		rules[i].OnExitCodes = &batchv1.PodFailurePolicyOnExitCodesRequirement{
+			Operator: Pick(t, "operator", batchv1.PodFailurePolicyOnExitCodesOpIn, batchv1.PodFailurePolicyOnExitCodesOpNotIn),
+			Values:   []int32{3}, ContainerName: Pick(t, "container", nil, new("main")),
+		}
+	}
+	return &batchv1.PodFailurePolicy{Rules: rules}
+}
+
+// drawEnd adds what a podFailurePolicy reads beside the main container: a disruption, and an init
+// container.
+func drawEnd(t *rapid.T, pod *corev1.Pod) {
+	if (pod.Status.Phase == corev1.PodFailed || pod.DeletionTimestamp != nil) && rapid.Bool().Draw(t, "disrupted") {
+		status := Pick(t, "DisruptionTarget", corev1.ConditionTrue, corev1.ConditionTrue, corev1.ConditionFalse)
+		pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: status})
+	}
+	// A kubelet may refuse a pod, or its node may be lost.
+	if pod.Status.Phase == corev1.PodFailed && Rarely(t, "no container has ended", 5) {
+		pod.Status.ContainerStatuses = Pick(t, "containers", nil, []corev1.ContainerStatus{{Name: "main"}})
+	}
+	if pod.Annotations[batchv1.JobCompletionIndexAnnotation] != "" && Rarely(t, "ignored failures", 4) {
+		pod.Annotations[batchv1.JobIndexIgnoredFailureCountAnnotation] = "1"
+	}
+	if len(pod.Spec.InitContainers) == 0 || len(pod.Status.ContainerStatuses) == 0 {
+		return
+	}
+	side := corev1.ContainerStatus{Name: "side", RestartCount: Pick[int32](t, "restarts", 0, 0, 1)}
+	if main := pod.Status.ContainerStatuses[0].State.Terminated; main != nil {
+		side.State.Terminated = &corev1.ContainerStateTerminated{FinishedAt: main.FinishedAt}
+		if pod.Spec.InitContainers[0].RestartPolicy != nil { // a sidecar ends last, and with any code
+			side.State.Terminated.ExitCode = Pick[int32](t, "exit code", 0, 3)
+			if later := Past(t, "finished"); main.FinishedAt.Before(&later) {
+				side.State.Terminated.FinishedAt = later
+			}
+		}
+	}
+	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{side}
 }
 
 func drawJobStatus(t *rapid.T, j *batchv1.Job) {
@@ -99,6 +162,8 @@ func drawJobStatus(t *rapid.T, j *batchv1.Job) {
 	status := &j.Status
 	status.StartTime = new(Past(t, "started"))
 	status.Active = rapid.Int32Range(0, 2).Draw(t, "status.active")
+	status.Ready = Pick(t, "status.ready", nil, new(status.Active))
+	status.Terminating = Pick(t, "status.terminating", nil, new(int32(1)))
 	status.Failed = rapid.Int32Range(0, 2).Draw(t, "status.failed")
 	if isIndexed(j) {
 		status.CompletedIndexes = Pick(t, "completedIndexes", "", "0", "0,1", "1,4")
@@ -179,9 +244,9 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 		j.Spec.Completions = new(int32(5))
 	}
 	j.Status = batchv1.JobStatus{StartTime: new(seconds(Epoch.Add(-time.Hour)))}
-	hasIgnoredFailure := j.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever && Rarely(t, "ignored failure", 6)
-	if hasIgnoredFailure {
-		j.Spec.PodFailurePolicy = onExitCode3(batchv1.PodFailurePolicyActionIgnore)
+	hasFailure := j.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever && Rarely(t, "failure with a policy", 3)
+	if hasFailure {
+		j.Spec.PodFailurePolicy = drawFailurePolicy(t, &j.Spec)
 	}
 	withDefaults := j.DeepCopy()
 	setJobDefaults(withDefaults)
@@ -189,7 +254,7 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 	for i := range Pick(t, "pods", 1, 2, 3, 4, 5, 0) {
 		name := fmt.Sprintf("train-%d", i)
 		pod := drawSimilarPod(t, name, j, withDefaults.Spec.Template)
-		if hasIgnoredFailure && i == 0 {
+		if hasFailure && i == 0 {
 			pod = podIn(failed, name, "node-1", j, withDefaults.Spec.Template)
 			pod.Status.ContainerStatuses[0].State.Terminated.ExitCode = 3
 		} else if Rarely(t, "not active", 3) {
@@ -208,5 +273,5 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 		}
 		others = append(others, pod)
 	}
-	return NewSnapshot(at.Policy, j, others...)
+	return jobSnapshot(t, at.Policy, j, others)
 }

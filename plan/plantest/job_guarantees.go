@@ -214,7 +214,7 @@ func (c *jobPods) removedBy(result workloads.Result) map[types.UID]bool {
 // goesOn reports whether the Job is not about to end, and knows all its pods.
 func (c *jobPods) goesOn(result workloads.Result) bool {
 	after := &batchv1.Job{Status: result.Status.(batchv1.JobStatus)}
-	return c.orphans == 0 && c.job.DeletionTimestamp == nil && !isEnding(after) && !hasFinished(after)
+	return c.orphans == 0 && c.job.DeletionTimestamp == nil && !isManagedElsewhere(c.job) && !isEnding(after) && !hasFinished(after)
 }
 
 // surplus is how many active pods are not needed. One pod is enough for an index.
@@ -248,13 +248,17 @@ func (c *jobPods) recentFailure(s Snapshot, created *corev1.Pod) (failure *corev
 	return failure
 }
 
+const indexVariable = "JOB_COMPLETION_INDEX"
+
 // checkIndex: a pod of an Indexed Job has its index in its name, hostname and environment. With
 // backoffLimitPerIndex it also has the number of failures. Other pods have none of that.
 func checkIndex(j *batchv1.Job, pod *corev1.Pod) error {
 	hostname := fmt.Sprintf("%s-%d", j.Name, indexOf(j, pod))
-	hasVariable := slices.ContainsFunc(pod.Spec.Containers[0].Env, func(v corev1.EnvVar) bool {
-		return v.Name == "JOB_COMPLETION_INDEX"
-	})
+	isIndex := func(v corev1.EnvVar) bool { return v.Name == indexVariable }
+	hasVariable := slices.ContainsFunc(pod.Spec.Containers[0].Env, isIndex)
+	if slices.ContainsFunc(j.Spec.Template.Spec.Containers[0].Env, isIndex) {
+		hasVariable = isIndexed(j) // the variable of the template stays, and proves nothing
+	}
 	for _, hasIndex := range []bool{strings.HasPrefix(pod.Name, hostname+"-"), pod.Spec.Hostname == hostname, hasVariable} {
 		if hasIndex != isIndexed(j) {
 			return errors.New("a pod must have an index in name, hostname and environment exactly if the Job is Indexed")
@@ -303,7 +307,8 @@ func (c *jobPods) checkDeletedJob(result workloads.Result) error {
 	fails := hasCondition(&batchv1.Job{Status: result.Status.(batchv1.JobStatus)}, batchv1.JobFailureTarget)
 	// Other pods may use up the burst, even those that the selector no longer matches.
 	holdsPods := len(c.active) > c.unprotected && !slices.ContainsFunc(result.Actions, removesFinalizer)
-	if c.job.DeletionTimestamp != nil && holdsPods && !fails { // a Job that fails lists its pods first
+	// A Job that fails lists its pods first.
+	if c.job.DeletionTimestamp != nil && !isManagedElsewhere(c.job) && holdsPods && !fails {
 		return errors.New("the Job is being deleted, and its active pods keep the finalizer")
 	}
 	return nil
@@ -323,6 +328,7 @@ func progressOrder() []criterion {
 		[]criterion{
 			{"became ready later", func(pod *corev1.Pod) int64 { return latest(readySince(pod)) }},
 			byRestarts(),
+			bySidecarRestarts(),
 			{"is younger", func(pod *corev1.Pod) int64 { return latest(pod.CreationTimestamp.Time) }},
 		},
 	)
@@ -378,6 +384,8 @@ func jobGoal(s Snapshot) error {
 	status := count.job.Status
 	isWaiting := count.job.Spec.BackoffLimitPerIndex != nil && !hasFinished(count.job) // failed pods may wait for the next pod
 	switch {
+	case isManagedElsewhere(count.job) && hasFinished(count.job):
+		return nil
 	case count.toCount > 0 && !isWaiting:
 		return fmt.Errorf("%d finished pods are not counted", count.toCount)
 	case count.job.DeletionTimestamp != nil:

@@ -23,15 +23,13 @@ func drawReplicaSet(t *rapid.T) Snapshot {
 		Spec: appsv1.ReplicaSetSpec{
 			Replicas:        Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(4)), new(int32(1)), new(int32(0)), nil),
 			MinReadySeconds: Pick[int32](t, "minReadySeconds", 0, 0, 5, 10),
-			Selector:        selectApp("web"),
+			Selector:        drawSelector(t),
 			Template:        webTemplate(),
 		},
 	}
-	if Rarely(t, "selector with an expression", 5) {
-		rs.Spec.Selector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
-			{Key: "app", Operator: metav1.LabelSelectorOpIn, Values: []string{"web", "site"}},
-		}}
-	}
+	rs.Spec.Template.Spec.InitContainers = drawInitContainers(t)
+	drawNotes(t, &rs.ObjectMeta)
+	drawTemplateNotes(t, &rs.Spec.Template.ObjectMeta)
 	if Rarely(t, "own kind", 6) {
 		rs.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Fleet"}
 	}
@@ -69,13 +67,16 @@ func drawReplicaSetStatus(t *rapid.T, status *appsv1.ReplicaSetStatus) {
 	count := rapid.Int32Range(0, 4)
 	status.Replicas = count.Draw(t, "status.replicas")
 	status.ReadyReplicas = count.Draw(t, "status.readyReplicas")
+	status.AvailableReplicas = Pick(t, "status.availableReplicas", 0, status.ReadyReplicas)
+	status.FullyLabeledReplicas = Pick(t, "status.fullyLabeledReplicas", 0, status.Replicas)
 	status.ObservedGeneration = Pick[int64](t, "status.observedGeneration", 3, 2, 0)
 	if rapid.Bool().Draw(t, "terminating known") {
 		status.TerminatingReplicas = new(count.Draw(t, "status.terminatingReplicas"))
 	}
 	if Rarely(t, "failure told", 3) {
 		status.Conditions = append(status.Conditions, appsv1.ReplicaSetCondition{
-			Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: "quota", LastTransitionTime: Past(t, "failed"),
+			Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, LastTransitionTime: Past(t, "failed"),
+			Reason: Pick(t, "reason", "FailedCreate", "FailedDelete"), Message: "forbidden",
 		})
 	}
 	if Rarely(t, "another condition", 4) {
@@ -91,7 +92,7 @@ func drawScaleDown(t *rapid.T, at Snapshot) Snapshot {
 		pod := drawSimilarPod(t, fmt.Sprintf("web-%d", i), rs, rs.Spec.Template)
 		if Rarely(t, "has a cost", 3) {
 			cost := Pick(t, "cost", "5", "-5", "0", "05", "+5", "many")
-			pod.Annotations = map[string]string{corev1.PodDeletionCost: cost}
+			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, corev1.PodDeletionCost, cost)
 		}
 		inZone(t, i, pod)
 		others = append(others, pod)

@@ -278,6 +278,7 @@ func scaleDownOrder(s Snapshot, isSameInstant bool) []criterion {
 	}
 	return append(order,
 		byRestarts(),
+		bySidecarRestarts(),
 		criterion{"is younger", func(pod *corev1.Pod) int64 { return roughAge(pod.CreationTimestamp.Time) }},
 	)
 }

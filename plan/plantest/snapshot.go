@@ -24,6 +24,7 @@ type Snapshot struct {
 	Undone []plan.Undone
 	Memory any
 
+	isUnusual bool // a plain rule of a user could fail here, so Wrap draws again
 	isWrapped bool // the plan comes from a wrapper
 	isShown   bool // the snapshot is what the wrapper shows to its planner
 }

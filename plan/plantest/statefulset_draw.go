@@ -39,20 +39,21 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 			Replicas:             Pick(t, "replicas", new(int32(2)), new(int32(3)), new(int32(4)), new(int32(1)), new(int32(0)), nil),
 			MinReadySeconds:      Pick[int32](t, "minReadySeconds", 0, 0, 5, 10),
 			PodManagementPolicy:  management,
-			Selector:             selectApp("web"),
+			Selector:             drawSelector(t),
+			ServiceName:          Pick(t, "serviceName", "", "web", "peers"),
 			Template:             webTemplate(),
 			RevisionHistoryLimit: Pick(t, "revisionHistoryLimit", nil, new(int32(0)), new(int32(1)), new(int32(-1))),
 		},
 	}
+	drawNotes(t, &sts.ObjectMeta)
+	drawTemplateNotes(t, &sts.Spec.Template.ObjectMeta)
 	if Rarely(t, "own kind", 6) {
 		sts.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Database"}
 	}
 	if Rarely(t, "start", 4) {
 		sts.Spec.Ordinals = &appsv1.StatefulSetOrdinals{Start: 1}
 	}
-	for _, name := range []string{"data", "log"}[:Pick(t, "claim templates", 0, 1, 1, 2)] {
-		sts.Spec.VolumeClaimTemplates = append(sts.Spec.VolumeClaimTemplates, claimTemplate(name))
-	}
+	drawStorage(t, &sts.Spec)
 	if rapid.Bool().Draw(t, "retention policy") {
 		const retain, remove = appsv1.RetainPersistentVolumeClaimRetentionPolicyType, appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 		sts.Spec.PersistentVolumeClaimRetentionPolicy = &appsv1.StatefulSetPersistentVolumeClaimRetentionPolicy{
@@ -89,6 +90,7 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 			CurrentRevision:    Pick(t, "status.currentRevision", names...),
 			UpdateRevision:     Pick(t, "status.updateRevision", names...),
 			CollisionCount:     Pick(t, "status.collisionCount", nil, new(int32(0)), new(int32(1))),
+			Conditions:         drawStatefulSetConditions(t),
 		}
 	}
 	isCalm := rapid.Bool().Draw(t, "calm") // or else it hardly ever comes to an update
@@ -104,8 +106,7 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 		}
 		pod.Status.Phase = cmp.Or(pod.Status.Phase, corev1.PodPending) // without it, Kubernetes takes the pod for missing
 		for _, template := range sts.Spec.VolumeClaimTemplates {
-			claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: template.Name + "-" + pod.Name}
-			pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: template.Name, VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
+			mountClaim(pod, template.Name)
 		}
 		if pod.Labels != nil {
 			pod.Labels[appsv1.StatefulSetRevisionLabel] = Pick(t, "revision", names...)
@@ -128,6 +129,41 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 	return NewSnapshot(policy, sts, others...)
 }
 
+// drawStorage draws the claim templates. The pod template may have a volume, too. If a claim template
+// has the same name, the claim replaces that volume.
+func drawStorage(t *rapid.T, spec *appsv1.StatefulSetSpec) {
+	for _, name := range []string{"data", "log"}[:Pick(t, "claim templates", 0, 1, 1, 2)] {
+		template := claimTemplate(name)
+		drawNotes(t, &template.ObjectMeta)
+		template.Spec.StorageClassName = Pick(t, "storageClassName", nil, nil, new("fast"))
+		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, template)
+	}
+	if Rarely(t, "volume of the template", 4) {
+		source := corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}
+		spec.Template.Spec.Volumes = []corev1.Volume{{Name: Pick(t, "volume", "cache", "data"), VolumeSource: source}}
+	}
+}
+
+// mountClaim gives a pod the volume of a claim template.
+func mountClaim(pod *corev1.Pod, template string) {
+	source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: template + "-" + pod.Name}}
+	others := slices.DeleteFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool { return volume.Name == template })
+	pod.Spec.Volumes = append(others, corev1.Volume{Name: template, VolumeSource: source})
+}
+
+func drawStatefulSetConditions(t *rapid.T) []appsv1.StatefulSetCondition {
+	if !Rarely(t, "condition", 3) {
+		return nil
+	}
+	condition := Pick(t, "condition",
+		appsv1.StatefulSetCondition{Type: "Progressing", Status: corev1.ConditionTrue, Reason: "RecreateInProgress"},
+		appsv1.StatefulSetCondition{Type: "Progressing", Status: corev1.ConditionFalse, Reason: "RecreateCompleted"},
+		appsv1.StatefulSetCondition{Type: "Inspected", Status: corev1.ConditionTrue},
+	)
+	condition.LastTransitionTime = Past(t, "since")
+	return []appsv1.StatefulSetCondition{condition}
+}
+
 // drawRevisions draws revisions of some images. A revision is named after its image.
 func drawRevisions(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference) []plan.Object {
 	var drawn []plan.Object
@@ -137,6 +173,9 @@ func drawRevisions(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerRefere
 		}
 		template := sts.Spec.Template.DeepCopy()
 		template.Spec.Containers[0].Image = image
+		if Rarely(t, "other notes", 6) {
+			drawTemplateNotes(t, &template.ObjectMeta)
+		}
 		data, err := revisions.Data(template)
 		if err != nil {
 			t.Fatal(err)
@@ -162,21 +201,7 @@ func drawClaims(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference
 			name := template.Name + "-" + pod
 			claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: sts.Namespace, Name: name,
 				UID: types.UID("uid-of-" + name)}, Spec: *template.Spec.DeepCopy()}
-			podUID := types.UID("uid-of-a-former-pod")
-			switch Pick(t, "owner of the claim", "nobody", "nobody", "nobody", "the StatefulSet", "its pod", "a former pod", "another") {
-			case "the StatefulSet":
-				claim.OwnerReferences = []metav1.OwnerReference{owner}
-			case "its pod":
-				if at := slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == pod }); at >= 0 {
-					podUID = pods[at].UID
-				}
-				fallthrough
-			case "a former pod":
-				claim.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Pod", Name: pod, UID: podUID, Controller: new(true)}}
-			case "another":
-				claim.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: "other",
-					UID: "uid-of-other", Controller: new(true)}}
-			}
+			claim.OwnerReferences = drawClaimOwners(t, owner, pod, pods)
 			if Rarely(t, "claim deleted", 8) {
 				claim.DeletionTimestamp, claim.Finalizers = new(Past(t, "claim deleted at")), []string{"kubernetes.io/pvc-protection"}
 			}
@@ -184,6 +209,33 @@ func drawClaims(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference
 		}
 	}
 	return claims
+}
+
+// drawClaimOwners draws the owners of a claim of the pod with this name.
+func drawClaimOwners(t *rapid.T, set metav1.OwnerReference, name string, pods []*corev1.Pod) (owners []metav1.OwnerReference) {
+	owner := metav1.OwnerReference{APIVersion: "v1", Kind: "Pod", Name: name, UID: "uid-of-a-former-pod", Controller: new(true)}
+	switch Pick(t, "owner of the claim", "nobody", "nobody", "nobody", "the set", "its pod", "a former pod", "a former set", "another") {
+	case "nobody":
+		return nil
+	case "the set":
+		owner = set
+	case "its pod":
+		if at := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == name }); at >= 0 {
+			owner.UID = pods[at].UID
+		}
+	case "a former set":
+		owner = set
+		owner.UID = "uid-of-a-predecessor"
+	case "another":
+		owner.APIVersion, owner.Kind, owner.Name, owner.UID = "apps/v1", "Deployment", "other", "uid-of-other"
+	}
+	if Rarely(t, "no controller", 4) { // as older versions of Kubernetes wrote it
+		owner.Controller = nil
+	}
+	if Rarely(t, "beside another", 4) {
+		owners = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: "backup", UID: "uid-of-backup", Controller: new(false)}}
+	}
+	return append(owners, owner)
 }
 
 // drawStatefulSetUpdate draws pods of two revisions, most of them old and available. Some are
@@ -199,11 +251,16 @@ func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 			Partition:      Pick(t, "partition", nil, nil, new(int32(1))),
 			MaxUnavailable: new(intstr.FromInt32(Pick[int32](t, "maxUnavailable", 2, 1, 3))),
 		}}
+	} else if Rarely(t, "only the type", 3) {
+		sts.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{Type: appsv1.RollingUpdateStatefulSetStrategyType}
 	}
-	sts.Status = appsv1.StatefulSetStatus{CurrentRevision: "web-old", UpdateRevision: "web-new"}
+	sts.Status = appsv1.StatefulSetStatus{CurrentRevision: "web-old", UpdateRevision: "web-new", Conditions: sts.Status.Conditions}
 	policy, _ := at.Policy.(statefulset.Policy)
 	policy.UpdateLast, policy.Hold = Pick(t, "updateLast", "", "role=leader"), Pick(t, "hold", "", "", "role=backup")
 	policy.ReplaceBrokenPods = rapid.Bool().Draw(t, "broken pods replaced")
+	if Rarely(t, "as Kubernetes", 3) {
+		policy = statefulset.Policy{}
+	}
 	templates := map[string]corev1.PodTemplateSpec{"web-new": sts.Spec.Template, "web-old": *sts.Spec.Template.DeepCopy()}
 	templates["web-old"].Spec.Containers[0].Image = "web:0"
 	others := []plan.Object{
@@ -233,9 +290,7 @@ func drawStatefulSetUpdate(t *rapid.T, at Snapshot) Snapshot {
 			if Rarely(t, "the pod owns its claim", 4) { // as after a scale-down that was taken back
 				claim.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(pod, corev1.SchemeGroupVersion.WithKind("Pod"))}
 			}
-			var source corev1.VolumeSource
-			source.PersistentVolumeClaim = &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim.Name}
-			pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: template.Name, VolumeSource: source})
+			mountClaim(pod, template.Name)
 			if isHealthy || !Rarely(t, "no claim", 3) {
 				others = append(others, claim)
 			}

@@ -385,10 +385,7 @@ func statefulSetOrder(s Snapshot, result workloads.Result) error {
 
 // checkPace: a plan does all that is due, if it has no claim and no owner to correct first.
 func (p statefulSetPlan) checkPace(result workloads.Result) error {
-	revision := result.Status.(appsv1.StatefulSetStatus).UpdateRevision
-	hasRevision := p.isUpdated(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-		Namespace: p.sts.Namespace, Labels: map[string]string{appsv1.StatefulSetRevisionLabel: revision},
-	}})
+	_, hasRevision := p.updateRevisions()
 	updates := slices.ContainsFunc(result.Actions, func(a plan.Action) bool { _, is := a.(plan.Update); return is })
 	if !hasRevision || updates || p.sts.DeletionTimestamp != nil || p.nameConflicts+len(p.orphans) > 0 {
 		return nil

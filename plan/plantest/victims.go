@@ -3,6 +3,7 @@ package plantest
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 )
@@ -40,6 +41,18 @@ func byRestarts() criterion {
 	return criterion{"has more restarts", func(pod *corev1.Pod) (rank int64) {
 		for _, container := range pod.Status.ContainerStatuses {
 			rank = min(rank, -int64(container.RestartCount))
+		}
+		return rank
+	}}
+}
+
+func bySidecarRestarts() criterion {
+	return criterion{"has more restarts of a sidecar", func(pod *corev1.Pod) (rank int64) {
+		for _, status := range pod.Status.InitContainerStatuses {
+			isSidecar := func(c corev1.Container) bool { return c.Name == status.Name && c.RestartPolicy != nil }
+			if slices.ContainsFunc(pod.Spec.InitContainers, isSidecar) {
+				rank = min(rank, -int64(status.RestartCount))
+			}
 		}
 		return rank
 	}}

@@ -14,6 +14,9 @@ import (
 // draw adds the objects that only the wrapper observes, and may let up to a week pass.
 func (w wrapped) draw(t *rapid.T) Snapshot {
 	at := w.Draw(t)
+	for at.isUnusual {
+		at = w.Draw(t)
+	}
 	for i, obj := range w.Start {
 		if i > 0 && !slices.Contains(w.Kind(at.Policy).Observes, plan.KindOf(obj).Kind) {
 			if err := at.Server.Load(obj); err != nil {
