@@ -60,6 +60,7 @@ func CronJobs() Subject {
 		Goal:      cronJobGoal,
 		Rounds:    6, // delete what runs, create the Job, report it, clean up the history
 		Follows:   cronJobFollows,
+		MayIdle:   isRunNameTaken,
 
 		Start: []plan.Object{&batchv1.CronJob{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "tick"},

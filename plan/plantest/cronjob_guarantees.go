@@ -186,6 +186,13 @@ func cronJobGoal(s Snapshot) error {
 	return count.compareStatus(count.cronJob.Status)
 }
 
+// isRunNameTaken reports whether the Job of another owner has the name for a run at this instant.
+// The planner wakes for the run, and can then only wait.
+func isRunNameTaken(s Snapshot) bool {
+	j, err := s.Server.Get(plan.Ref{Kind: "Job", Namespace: s.Workload.GetNamespace(), Name: jobOf(s.Now)})
+	return err == nil && !isControlledBy(j, s.Workload)
+}
+
 // cronJobFollows: until the status reports a run, its Job stays. With Replace, that report waits for
 // the deletion of the Jobs that still run.
 func cronJobFollows(at Snapshot, waiting, refused plan.Action) bool {

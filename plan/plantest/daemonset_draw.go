@@ -103,9 +103,14 @@ func drawPlacement(t *rapid.T, spec *corev1.PodSpec) {
 	case "tainted":
 		spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
 	case "by affinity":
-		operator := Pick(t, "operator", corev1.NodeSelectorOpIn, corev1.NodeSelectorOpNotIn)
+		disk := Pick(t, "requirement",
+			corev1.NodeSelectorRequirement{Key: "disk", Operator: corev1.NodeSelectorOpIn, Values: []string{"ssd"}},
+			corev1.NodeSelectorRequirement{Key: "disk", Operator: corev1.NodeSelectorOpNotIn, Values: []string{"ssd"}},
+			corev1.NodeSelectorRequirement{Key: "disk", Operator: corev1.NodeSelectorOpExists},
+			corev1.NodeSelectorRequirement{Key: "disk", Operator: corev1.NodeSelectorOpDoesNotExist},
+		)
 		terms := []corev1.NodeSelectorTerm{
-			{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "disk", Operator: operator, Values: []string{"ssd"}}}},
+			{MatchExpressions: []corev1.NodeSelectorRequirement{disk}},
 			{MatchFields: []corev1.NodeSelectorRequirement{
 				{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{"node-1"}},
 			}},

@@ -137,6 +137,7 @@ func drawEnd(t *rapid.T, pod *corev1.Pod) {
 		pod.Annotations[batchv1.JobIndexIgnoredFailureCountAnnotation] = "1"
 	}
 	if len(pod.Spec.InitContainers) == 0 || len(pod.Status.ContainerStatuses) == 0 {
+		pod.Status.InitContainerStatuses = nil
 		return
 	}
 	side := corev1.ContainerStatus{Name: "side", RestartCount: Pick[int32](t, "restarts", 0, 0, 1)}
@@ -244,9 +245,13 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 		j.Spec.Completions = new(int32(5))
 	}
 	j.Status = batchv1.JobStatus{StartTime: new(seconds(Epoch.Add(-time.Hour)))}
-	hasFailure := j.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever && Rarely(t, "failure with a policy", 3)
-	if hasFailure {
-		j.Spec.PodFailurePolicy = drawFailurePolicy(t, &j.Spec)
+	failures := 0
+	if j.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever && Rarely(t, "failures with a policy", 3) {
+		if rapid.Bool().Draw(t, "an index is retried") {
+			j.Spec.CompletionMode, j.Spec.Completions = new(batchv1.IndexedCompletion), new(int32(5))
+			j.Spec.BackoffLimitPerIndex = new(int32(2))
+		}
+		failures, j.Spec.PodFailurePolicy = Pick(t, "failures", 1, 2), drawFailurePolicy(t, &j.Spec)
 	}
 	withDefaults := j.DeepCopy()
 	setJobDefaults(withDefaults)
@@ -254,10 +259,13 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 	for i := range Pick(t, "pods", 1, 2, 3, 4, 5, 0) {
 		name := fmt.Sprintf("train-%d", i)
 		pod := drawSimilarPod(t, name, j, withDefaults.Spec.Template)
-		if hasFailure && i == 0 {
-			pod = podIn(failed, name, "node-1", j, withDefaults.Spec.Template)
-			pod.Status.ContainerStatuses[0].State.Terminated.ExitCode = 3
-		} else if Rarely(t, "not active", 3) {
+		index := Pick(t, "index", i, i, i, 4-i, 0, 7)
+		switch {
+		case i < failures:
+			index = 0
+			finish(pod, corev1.PodFailed, Pick(t, "failed", Epoch.Add(-time.Hour), Epoch))
+			pod.Spec.NodeName, pod.Status.ContainerStatuses[0].State.Terminated.ExitCode = "node-1", 3
+		case Rarely(t, "not active", 3):
 			state := Pick(t, "state", failed, terminating, succeeded)
 			pod = podIn(state, name, "node-1", j, withDefaults.Spec.Template)
 			if state != terminating {
@@ -268,7 +276,6 @@ func drawRunningJob(t *rapid.T, at Snapshot) Snapshot {
 			pod.Finalizers = []string{batchv1.JobTrackingFinalizer}
 		}
 		if isIndexed(j) {
-			index := Pick(t, "index", i, i, i, 4-i, 0, 7)
 			pod.Annotations = map[string]string{batchv1.JobCompletionIndexAnnotation: strconv.Itoa(index)}
 		}
 		others = append(others, pod)

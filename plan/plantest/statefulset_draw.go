@@ -102,7 +102,8 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 			start(pod, "node-1", Epoch.Add(-time.Hour))
 		}
 		if Rarely(t, "odd name", 20) {
-			pod.Name = Pick(t, "name", fmt.Sprintf("web-0%d", i), fmt.Sprintf("web-x%d", i), fmt.Sprintf("web-%d", math.MaxInt32+1+i))
+			pod.Name = Pick(t, "name", fmt.Sprintf("web-0%d", i), fmt.Sprintf("web-x%d", i), fmt.Sprintf("api-%d", i),
+				fmt.Sprintf("web-%d", math.MaxInt32+1+i))
 		}
 		pod.Status.Phase = cmp.Or(pod.Status.Phase, corev1.PodPending) // without it, Kubernetes takes the pod for missing
 		for _, template := range sts.Spec.VolumeClaimTemplates {
@@ -204,6 +205,9 @@ func drawClaims(t *rapid.T, sts *appsv1.StatefulSet, owner metav1.OwnerReference
 			claim.OwnerReferences = drawClaimOwners(t, owner, pod, pods)
 			if Rarely(t, "claim deleted", 8) {
 				claim.DeletionTimestamp, claim.Finalizers = new(Past(t, "claim deleted at")), []string{"kubernetes.io/pvc-protection"}
+			}
+			if Rarely(t, "claim of another name", 20) {
+				claim.Name += "-copy"
 			}
 			claims = append(claims, claim)
 		}
