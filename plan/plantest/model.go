@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -25,7 +26,9 @@ type state struct {
 	server apiserver.Server
 	hosts  []hostState   // in the order of model.kinds
 	late   []plan.Action // creations that were lost on their way, and may still arrive
-	left   Budget
+	// uncounted are the pods of such creations that their controller has not counted yet.
+	uncounted []plan.Ref
+	left      Budget
 }
 
 // hostState is what a host knows.
@@ -71,7 +74,7 @@ func (s Scope) beginWith(server apiserver.Server) (*model, state) {
 
 // snapshot is the cluster as the rules see it. The Workload is nil if it does not exist.
 func (m *model) snapshot(at state) Snapshot {
-	s := Snapshot{Now: at.now, Server: at.server, Policy: m.Policy}
+	s := Snapshot{Now: at.now, Server: at.server, Policy: m.Policy, uncounted: at.uncounted}
 	s.Workload, _ = at.server.Get(plan.RefTo(m.Start[0]))
 	return s
 }
@@ -179,12 +182,15 @@ func (e event) happen() (next state, log []logged, err error) {
 func lateCreations(at state) (events []event) {
 	for i, a := range at.late {
 		rest := slices.Delete(slices.Clone(at.late), i, i+1)
-		arrive := at.changed(func(server *apiserver.Server) { _, _ = server.Send(at.now, a) })
 		const sort = "fault: a lost request arrives late"
 		events = append(events, event{sort, sort + ": " + a.String(), Budget{Faults: 1}, func() (state, []logged, error) {
-			next, log, err := arrive()
+			next := at
 			next.late = rest
-			return next, log, err
+			created, err := next.server.Send(at.now, a)
+			if pod, isPod := created.(*corev1.Pod); isPod && err == nil {
+				next.uncounted = append(slices.Clip(at.uncounted), plan.RefTo(pod))
+			}
+			return next.noticed(at, -1), nil, nil
 		}})
 	}
 	return events

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host"
@@ -177,7 +178,7 @@ func (m *model) take(at state, h int, planner planFunc, workload plan.Ref, fateO
 			next.late = append(slices.Clip(next.late), write.action)
 		}
 	}
-	next.server = t.now.Server
+	next.server, next.uncounted = t.now.Server, generic.Without(at.uncounted, t.hasCounted)
 	m.record(&next)
 	next = next.noticed(at, h)
 	next.hosts[h].workloads = with(known.workloads, workload.UID, memory)

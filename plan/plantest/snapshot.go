@@ -24,6 +24,10 @@ type Snapshot struct {
 	Undone []plan.Undone
 	Memory any
 
+	// uncounted are pods whose creation has arrived after their host had given it up. Their
+	// controller has not counted them yet, so no other controller can know of them.
+	uncounted []plan.Ref
+
 	isUnusual bool // a plain rule of a user could fail here, so Wrap draws again
 	isWrapped bool // the plan comes from a wrapper
 	isShown   bool // the snapshot is what the wrapper shows to its planner
