@@ -60,7 +60,8 @@ func (c ticks) checkReplaced(deleted map[types.UID]bool) error {
 	replaces := !c.run.IsZero() && !c.startsNow()
 	for _, uid := range c.running {
 		if deleted[uid] != replaces {
-			return fmt.Errorf("the Job with the UID %s runs, and deleted is %t", uid, deleted[uid])
+			return fmt.Errorf("by the concurrencyPolicy %s, the running Job with the UID %s %s",
+				c.cronJob.Spec.ConcurrencyPolicy, uid, deletedOrNot(replaces))
 		}
 	}
 	return nil
@@ -68,7 +69,7 @@ func (c ticks) checkReplaced(deleted map[types.UID]bool) error {
 
 func (c ticks) checkIsDue(started *batchv1.Job) error {
 	if run := runOf(started); c.run.IsZero() || !run.Equal(c.run) {
-		return fmt.Errorf("the run of %s starts, and it may not", run)
+		return fmt.Errorf("the run of %s starts, although it is not due, is too late, is suspended, or is forbidden", run)
 	}
 	return nil
 }
@@ -93,7 +94,7 @@ func (c ticks) checkHistory(deleted map[types.UID]bool) error {
 	for how, surplus := range c.surplus() {
 		gone := len(generic.Filter(c.finished[how], func(uid types.UID) bool { return deleted[uid] }))
 		if (gone > surplus || gone < surplus-c.traces[how]) && c.cronJob.DeletionTimestamp == nil {
-			return fmt.Errorf("%d Jobs that are %s are deleted, not %d", gone, how, surplus)
+			return fmt.Errorf("of the Jobs that are %s, the plan deletes %d, and the history limit calls for %d", how, gone, surplus)
 		}
 	}
 	return nil
@@ -114,17 +115,17 @@ func runsOnce(before, after Snapshot) error {
 }
 
 func (c ticks) compareStatus(status batchv1.CronJobStatus) error {
-	var listed []types.UID
+	type summary struct {
+		Active             []types.UID  `json:"active,omitempty"`
+		LastScheduleTime   *metav1.Time `json:"lastScheduleTime"`
+		LastSuccessfulTime *metav1.Time `json:"lastSuccessfulTime"`
+	}
+	got := summary{LastScheduleTime: status.LastScheduleTime, LastSuccessfulTime: status.LastSuccessfulTime}
 	for _, ref := range status.Active {
-		listed = append(listed, ref.UID)
+		got.Active = append(got.Active, ref.UID)
 	}
-	slices.Sort(listed)
-	slices.Sort(c.active)
-	if !slices.Equal(listed, c.active) || !status.LastScheduleTime.Equal(c.lastRun) || !status.LastSuccessfulTime.Equal(c.lastSuccess) {
-		return fmt.Errorf("the status is %s, but %v are active, the last run was at %s, and the last success at %s",
-			compact(status), c.active, c.lastRun, c.lastSuccess)
-	}
-	return nil
+	slices.Sort(got.Active)
+	return checkStatus(got, summary{slices.Sorted(slices.Values(c.active)), c.lastRun, c.lastSuccess})
 }
 
 // cronJobReports: the Job of a run has the time of the run in the zone of the CronJob. If more than

@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/daemonset"
@@ -61,7 +60,8 @@ func daemonSetMaxUnavailable(had, has daemonNodes, policy daemonset.Policy) erro
 	}
 	maxUnavailable, _ := had.limits(had.desired)
 	if budget := max(0, maxUnavailable-unavailable); lost > budget {
-		return fmt.Errorf("%d nodes lose their available pod, and no more than %d may", lost, budget)
+		return fmt.Errorf("the number of nodes without an available pod grows from %d to %d, and maxUnavailable is %d",
+			unavailable, unavailable+lost, maxUnavailable)
 	}
 	return nil
 }
@@ -78,7 +78,7 @@ func daemonSetMaxSurge(had, has daemonNodes) error {
 		}
 	}
 	if _, maxSurge := had.limits(had.desired); surging > max(surged, maxSurge) {
-		return fmt.Errorf("%d nodes have a second pod, and no more than %d may", surging, max(surged, maxSurge))
+		return fmt.Errorf("the number of nodes with a second pod grows from %d to %d, and maxSurge is %d", surged, surging, maxSurge)
 	}
 	return nil
 }
@@ -214,7 +214,7 @@ func finishedDaemonPods(s Snapshot, result workloads.Result) error {
 				continue
 			}
 			if p.deleted[pod.UID] != mustGo {
-				return fmt.Errorf("pod %s on %s is %s, and deleted is %t", pod.Name, name, pod.Status.Phase, !mustGo)
+				return fmt.Errorf("pod %s on %s is %s, so it %s", pod.Name, name, pod.Status.Phase, deletedOrNot(mustGo))
 			}
 			finished += int(oneIf(mustGo && n.exists))
 		}
@@ -352,10 +352,7 @@ func compareDaemonSetStatus(s Snapshot, count daemonNodes, hashes []string, got 
 	}
 	want.NumberUnavailable = want.DesiredNumberScheduled - want.NumberAvailable
 	got.CollisionCount, got.Conditions = nil, nil
-	if !equality.Semantic.DeepEqual(want, got) {
-		return fmt.Errorf("the status is %s, not %s", compact(got), compact(want))
-	}
-	return nil
+	return checkStatus(got, want)
 }
 
 // daemonSetGoal: each node that should run the pod has one that is updated and available, and the

@@ -10,9 +10,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -177,4 +179,57 @@ func text(result workloads.Result) string {
 		lines = append(lines, fmt.Sprintf("  event %s %s: %s", e.Type, e.Reason, e.Message))
 	}
 	return strings.Join(append(lines, "  end"), "\n")
+}
+
+// differences names the fields in which two values differ, as in "status.replicas is 3, not 2". It is
+// empty if their JSON is the same.
+func differences(root string, got, want any) string {
+	const most = 6
+	tree := func(value any) (tree any) {
+		_ = json.Unmarshal([]byte(compact(value)), &tree)
+		return tree
+	}
+	word := func(value any) string {
+		if value == nil {
+			return "unset"
+		}
+		return compact(value)
+	}
+	var phrases []string
+	for _, d := range objects.Differences(tree(want), tree(got)) {
+		phrases = append(phrases, fmt.Sprintf("%s is %s, not %s", strings.TrimPrefix(root+d.Path, "."), word(d.After), word(d.Before)))
+	}
+	if len(phrases) > most {
+		phrases = append(phrases[:most], "and more")
+	}
+	return strings.Join(phrases, "; ")
+}
+
+// checkStatus compares a status with the one that the objects call for.
+func checkStatus(got, want any) error {
+	if equality.Semantic.DeepEqual(got, want) {
+		return nil
+	}
+	return fmt.Errorf("the status does not agree with the observed objects: %s", differences("status", got, want))
+}
+
+// describePlans says how a plan differs from the expected one. It shows the two plans only if they do
+// other things, and else the fields of the first action that differs.
+func describePlans(got, want workloads.Result) string {
+	if text(got) != text(want) {
+		return fmt.Sprintf("the plan is\n%s\nand not\n%s", text(got), text(want))
+	}
+	for i, a := range got.Actions {
+		if fields := differences("", a, want.Actions[i]); fields != "" {
+			return fmt.Sprintf("in %q, %s", a, fields)
+		}
+	}
+	return differences("Result", got, want)
+}
+
+func deletedOrNot(mustBeDeleted bool) string {
+	if mustBeDeleted {
+		return "has to be deleted"
+	}
+	return "has to stay"
 }

@@ -60,13 +60,18 @@ func jobBounds(s Snapshot, result workloads.Result) error {
 func jobParallelism(had, has jobPods) error {
 	existing := len(had.active) + had.orphans
 	if most := max(existing, had.desired()); len(has.active) > most {
-		return fmt.Errorf("%d pods are active, and no more than %d may", len(has.active), most)
+		return fmt.Errorf("the number of active pods grows from %d to %d, and %s", existing, len(has.active), had.describeDesired())
 	}
 	running := len(has.active) + has.terminating
 	if most := max(existing+had.terminating, had.desired()); had.replacesOnlyFailed() && running > most {
-		return fmt.Errorf("%d pods are active or terminating, and no more than %d may", running, most)
+		return fmt.Errorf("the number of active and terminating pods grows to %d, podReplacementPolicy is Failed, and %s",
+			running, had.describeDesired())
 	}
 	return nil
+}
+
+func (c *jobPods) describeDesired() string {
+	return fmt.Sprintf("parallelism, completions and suspend call for %d", c.desired())
 }
 
 // checkMissing: no more pods are created than are missing. An orphan may be one of them.
@@ -76,7 +81,7 @@ func (c *jobPods) checkMissing(created []*corev1.Pod) error {
 		most = 0
 	}
 	if len(created) > most {
-		return fmt.Errorf("%d pods are created, and no more than %d may", len(created), most)
+		return fmt.Errorf("of the pods, the plan creates %d, not at most %d: %s", len(created), most, c.describeDesired())
 	}
 	return nil
 }
@@ -403,7 +408,7 @@ func jobGoal(s Snapshot) error {
 	case hasCondition(count.job, batchv1.JobSuspended) != *count.job.Spec.Suspend:
 		return errors.New("the status does not say whether the Job is suspended")
 	case len(count.active) != count.desired() || len(count.active) == 0 && !*count.job.Spec.Suspend:
-		return fmt.Errorf("%d pods are active, %d are desired", len(count.active), count.desired())
+		return fmt.Errorf("the number of active pods is %d, and %s", len(count.active), count.describeDesired())
 	case int(status.Active) != len(count.active):
 		return fmt.Errorf("%d pods are active, and the status says %d", len(count.active), status.Active)
 	}

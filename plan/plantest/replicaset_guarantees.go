@@ -12,7 +12,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
@@ -48,7 +47,8 @@ func replicaSetFormulas(s Snapshot, result workloads.Result) error {
 // replicaSetMaxPods counts an orphan as a pod, since it is about to be adopted.
 func replicaSetMaxPods(had, has replicaSetPods) error {
 	if most := max(had.active+had.orphans, had.desired+had.replaced); has.active+has.orphans > most {
-		return fmt.Errorf("%d pods exist, and no more than %d may", has.active+has.orphans, most)
+		return fmt.Errorf("the number of pods grows from %d to %d, and spec.replicas is %d",
+			had.active+had.orphans, has.active+has.orphans, had.desired)
 	}
 	return nil
 }
@@ -56,7 +56,7 @@ func replicaSetMaxPods(had, has replicaSetPods) error {
 // replicaSetMinPods does not count an orphan, since its adoption may fail.
 func replicaSetMinPods(had, has replicaSetPods) error {
 	if least := min(had.active, had.desired); has.active < least {
-		return fmt.Errorf("%d pods exist, and no fewer than %d may", has.active, least)
+		return fmt.Errorf("the number of pods falls from %d to %d, and spec.replicas is %d", had.active, has.active, had.desired)
 	}
 	return nil
 }
@@ -72,7 +72,8 @@ func replicaSetPace(s Snapshot, count replicaSetPods, result workloads.Result) e
 	}
 	created, deleted := len(createdBy[plan.Object](result)), len(replicaSetVictims(result))
 	if created != missing || deleted != surplus {
-		return fmt.Errorf("%d pods are created and %d deleted, not %d and %d", created, deleted, missing, surplus)
+		return fmt.Errorf("of the pods, the plan creates %d and deletes %d, but spec.replicas %d calls for %d and %d",
+			created, deleted, count.desired, missing, surplus)
 	}
 	return nil
 }
@@ -150,10 +151,7 @@ func replicaSetVictims(result workloads.Result) (victims []types.UID) {
 
 func compareReplicaSetStatus(count replicaSetPods, status appsv1.ReplicaSetStatus) error {
 	status.Conditions = nil
-	if !equality.Semantic.DeepEqual(count.status, status) {
-		return fmt.Errorf("the status is %s, not %s", compact(status), compact(count.status))
-	}
-	return nil
+	return checkStatus(status, count.status)
 }
 
 // replicaSetGoal: all pods exist and are available, none is to be adopted or released, and the
@@ -165,7 +163,7 @@ func replicaSetGoal(s Snapshot) error {
 	case count.rs.DeletionTimestamp != nil:
 		return errors.New("the ReplicaSet is being deleted")
 	case count.active != count.desired:
-		return fmt.Errorf("%d pods exist, %d are desired", count.active, count.desired)
+		return fmt.Errorf("the number of pods is %d, and spec.replicas is %d", count.active, count.desired)
 	case count.orphans+count.toRelease > 0:
 		return fmt.Errorf("%d pods are to be adopted, %d to be released", count.orphans, count.toRelease)
 	case int(count.status.AvailableReplicas) != count.desired:

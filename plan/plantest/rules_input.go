@@ -34,7 +34,7 @@ func (s Subject) checkInputStays(t *rapid.T) {
 	runtime.KeepAlive(inputs)
 	addresses(reflect.ValueOf(result), func(address uintptr) {
 		if known[address] {
-			t.Fatalf("the result shares memory with the input:\n%s", text(result))
+			t.Fatalf("the result shares memory with the input: call DeepCopy on each object that an action contains:\n%s", text(result))
 		}
 	})
 }
@@ -93,8 +93,12 @@ func (s Subject) checkInputOrder(t *rapid.T) {
 			}
 			return list
 		}})
-		if err != nil || compact(again) != compact(first) {
-			t.Fatalf("another order of the same objects gives another plan (%v):\n%s\nand\n%s", err, text(first), text(again))
+		if err != nil {
+			t.Fatalf("another order of the same objects gets no plan: %v\n%#v", err, at)
+		}
+		if compact(again) != compact(first) {
+			t.Fatalf("the same objects give another plan: sort the lists of Observed and the keys of maps, "+
+				"and do not read the TypeMeta of observed objects. The second time, %s\n%#v", describePlans(again, first), at)
 		}
 	}
 }
@@ -117,7 +121,8 @@ func (s Subject) checkInvalid(t *rapid.T) {
 	}
 	result, err := s.Kind(at.Policy).Plan(at.Workload, workloads.Observed{Now: at.Now, List: list})
 	if !namesField(err, mistake) {
-		t.Fatalf("%s is wrong, and the error is: %v", mistake, err)
+		t.Fatalf("%s is invalid, so Plan has to return a field.ErrorList as an aggregate that names it, but the error is: %v",
+			mistake, err)
 	}
 	if len(result.Actions)+len(result.Events) > 0 || !result.Wake.IsZero() {
 		t.Fatalf("there is a plan beside the error %v:\n%s", err, text(result))
@@ -141,9 +146,10 @@ func (s Subject) checkDefaults(t *rapid.T) {
 	written := at
 	written.Workload = generic.DeepCopy(at.Workload)
 	s.Defaults(written.Workload)
-	first, second := effects(at, s.mustPlan(t, at)), effects(at, s.mustPlan(t, written))
-	if first != second {
-		t.Fatalf("with the defaults left out the plan is\n%s\nand with the defaults written\n%s", first, second)
+	unset, set := s.mustPlan(t, at), s.mustPlan(t, written)
+	if effects(at, unset) != effects(at, set) {
+		t.Fatalf("an unset field has to mean its default (%s). Without the defaults, %s\n%#v",
+			differences("", at.Workload, written.Workload), describePlans(unset, set), at)
 	}
 }
 
@@ -186,6 +192,7 @@ func (s Subject) checkJSON(t *rapid.T) {
 		}
 	}
 	if again := s.mustPlan(t, restarted); compact(again) != compact(result) {
-		t.Fatalf("after a restart the plan is\n%s\nand was\n%s", text(again), text(result))
+		t.Fatalf("the Memory or the Undone lose something in JSON: export their fields. After a restart, %s\n%#v",
+			describePlans(again, result), at)
 	}
 }

@@ -29,19 +29,19 @@ func (s Subject) checkCompleteActions(t *rapid.T) {
 		case isWait(a):
 			waiting = true
 		case waiting:
-			err = errors.New("stands behind a Wait")
+			err = errors.New("stands behind a Wait: put each Wait last, as plan.Assemble does")
 		case written[target]:
-			err = errors.New("writes an object for the second time")
+			err = errors.New("writes an object for the second time: join both writes, or leave one to the next plan")
 		default:
 			written[target] = true
 		}
 		if err != nil {
-			t.Fatalf("%q %v, in the plan\n%s", a, err, text(result))
+			t.Fatalf("%q %v, in the plan\n%s\nof %#v", a, err, text(result), at)
 		}
 	}
 	for _, e := range result.Events {
 		if e.Type == "" || e.Reason == "" || e.Message == "" {
-			t.Fatalf("the event %+v is not complete", e)
+			t.Fatalf("the event %+v lacks its Type, Reason or Message", e)
 		}
 	}
 }
@@ -59,15 +59,18 @@ func checkAction(at Snapshot, a plan.Action, wake time.Time) error {
 		return checkChange(at, a.Before, a.After)
 	case plan.Delete:
 		if a.Object.UID == "" {
-			return errors.New("has no UID")
+			return errors.New("has no UID: use plan.RefTo")
 		}
 		current, err := at.Server.Get(a.Object)
 		if err == nil && a.ResourceVersion != "" && a.ResourceVersion != current.GetResourceVersion() {
 			return errors.New("has another resourceVersion than the object that was observed")
 		}
 	case plan.Wait:
-		if a.For == "" || a.Reason == "" || !a.Until.IsZero() && (wake.IsZero() || wake.After(a.Until)) {
-			return errors.New("does not say what it waits for, or its end does not wake the host")
+		if a.For == "" || a.Reason == "" {
+			return errors.New("lacks For or Reason")
+		}
+		if !a.Until.IsZero() && (wake.IsZero() || wake.After(a.Until)) {
+			return fmt.Errorf("ends at %s, and %s: change Wait.Until and Result.Wake together", a.Until, tellWake(wake))
 		}
 	}
 	return nil
@@ -76,8 +79,10 @@ func checkAction(at Snapshot, a plan.Action, wake time.Time) error {
 func checkChange(at Snapshot, before, after plan.Object) error {
 	current, err := at.Server.Get(plan.RefTo(before))
 	switch {
-	case err != nil || !equality.Semantic.DeepEqual(current, before):
-		return errors.New("does not begin with what was observed")
+	case err != nil:
+		return errors.New("changes an object that does not exist")
+	case !equality.Semantic.DeepEqual(current, before):
+		return fmt.Errorf("does not begin with what was observed: %s", differences("Before", before, current))
 	case plan.RefTo(before) != plan.RefTo(after):
 		return errors.New("makes one object another")
 	case equality.Semantic.DeepEqual(before, after):

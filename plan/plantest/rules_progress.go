@@ -15,10 +15,12 @@ import (
 
 // This file has the rules about progress: plans end, say what they wait for, and wake the host.
 
+const adviceOnSilence = "Return an action, or a plan.Wait that says why there is none. If this cluster is right, correct Subject.Goal."
+
 func (s Subject) checkNeverSilent(t *rapid.T) {
 	at := s.draw(t)
 	if s.isSilent(t, at) && s.isSilent(t, s.afterBeside(at)) {
-		t.Fatalf("%v, and the plan says nothing about it\n%#v", s.Goal(at), at)
+		t.Fatalf("the plan is empty, and the goal is not reached: %v. %s\n%#v", s.Goal(at), adviceOnSilence, at)
 	}
 }
 
@@ -65,10 +67,11 @@ func (s Subject) rest(t *rapid.T, at Snapshot, w *host.Workload, fate func(plan.
 func (s Subject) checkPlansEnd(t *rapid.T) {
 	at, busy := s.rest(t, s.Draw(t), &host.Workload{}, nil)
 	if busy != nil {
-		t.Fatalf("after %d plans the host still sends\n%s\n%#v", s.Rounds, lines(busy.log), at)
+		t.Fatalf("the plans do not end: one may undo another, or Subject.Rounds is too low. After %d plans the host still sends\n%s%#v",
+			s.Rounds, lines(busy.log), at)
 	}
 	if s.isSilent(t, s.afterBeside(at)) && s.isSilent(t, at) {
-		t.Fatalf("the plans have ended, and %v\n%#v", s.Goal(at), at)
+		t.Fatalf("the plans have ended, and the goal is not reached: %v. %s\n%#v", s.Goal(at), adviceOnSilence, at)
 	}
 }
 
@@ -88,20 +91,33 @@ func (s Subject) checkWake(t *rapid.T) {
 			early := at
 			early.Now = later
 			if plan := s.mustPlan(t, early); !plan.Empty() {
-				t.Fatalf("%s, and already at %s the plan is\n%s\n%#v", tellWake(result.Wake), later, text(plan), at)
+				t.Fatalf("%s, but time alone brings work, so no host would do it in time: set Result.Wake, with plan.Earliest. "+
+					"Already at %s the plan is\n%s\n%#v", tellWake(result.Wake), s.tellTime(early), text(plan), at)
 			}
 		}
 		if result.Wake.IsZero() {
 			return
 		}
 		if !result.Wake.After(at.Now) {
-			t.Fatalf("the wake-up at %s is past\n%#v", result.Wake, at)
+			t.Fatalf("%s, which is not after %s: the host would plan without a pause\n%#v", tellWake(result.Wake), s.tellTime(at), at)
 		}
+		asked := at
 		at.Now = result.Wake
-		if s.mustPlan(t, at).Empty() && (s.MayIdle == nil || !s.MayIdle(at)) {
-			t.Fatalf("there is nothing to do at the wake-up\n%#v", at)
+		if woken := s.mustPlan(t, at); woken.Empty() && (s.MayIdle == nil || !s.MayIdle(at)) {
+			t.Fatalf("there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n"+
+				"At %s the plan is\n%s\nAt %s the plan is\n%s\n%#v", s.tellTime(asked), text(result), s.tellTime(at), text(woken), asked)
 		}
 	}
+}
+
+// tellTime is the time of a snapshot, and the time that a wrapper shows instead.
+func (s Subject) tellTime(at Snapshot) string {
+	if s.wrapped != nil {
+		if shown := s.wrapped.shown(at).Now; !shown.Equal(at.Now) {
+			return fmt.Sprintf("%s (the wrapper shows the planner %s)", at.Now, shown)
+		}
+	}
+	return at.Now.String()
 }
 
 func tellWake(wake time.Time) string {
@@ -162,7 +178,8 @@ func (s Subject) checkRefusal(t *rapid.T) {
 	repeat(s.Rounds, func(a plan.Action) fate {
 		sameVerb := reflect.TypeOf(a) == reflect.TypeOf(victim)
 		if a.Target() != victim.Target() && (sameVerb || isStatus) && (s.Follows == nil || !s.Follows(stuck, a, victim)) {
-			t.Fatalf("%q was not done until the API server accepted %q: if that is intended, allow it in Subject.Follows\n%#v",
+			t.Fatalf("%q was not done until the API server accepted %q. Pass Observed.Undone on, and try refused actions last. "+
+				"If the delay is intended, allow it in Subject.Follows\n%#v",
 				a, victim, at)
 		}
 		return answered

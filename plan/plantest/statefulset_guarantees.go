@@ -56,8 +56,8 @@ func compareStatefulSets(before, after Snapshot) statefulSetChange {
 func (c statefulSetChange) checkMaxUnavailable() error {
 	unavailable := c.end - c.start - c.available
 	if c.availableDeleted > max(0, c.maxUnavailable-unavailable) && !c.hasRecreate() {
-		return fmt.Errorf("%d available pods are deleted, with %d of %d available",
-			c.availableDeleted, c.available, c.end-c.start)
+		return fmt.Errorf("the number of unavailable pods grows from %d to %d, and maxUnavailable is %d",
+			unavailable, unavailable+c.availableDeleted, c.maxUnavailable)
 	}
 	return nil
 }
@@ -215,10 +215,7 @@ func (c statefulSetPods) compareStatus(status appsv1.StatefulSetStatus) error {
 			want.AvailableReplicas++
 		}
 	}
-	if compact(status) != compact(want) {
-		return fmt.Errorf("the status is %s, not %s", compact(status), compact(want))
-	}
-	return nil
+	return checkStatus(status, want)
 }
 
 // checkDescending: a rolling update deletes available pods from the highest ordinal. It skips held
@@ -265,7 +262,7 @@ func statefulSetGoal(s Snapshot) error {
 	case count.available < count.end-count.start:
 		return fmt.Errorf("%d of %d pods are available", count.available, count.end-count.start)
 	case len(count.pods) > count.end-count.start:
-		return fmt.Errorf("%d pods exist, %d are desired", len(count.pods), count.end-count.start)
+		return fmt.Errorf("the number of pods is %d, and spec.replicas is %d", len(count.pods), count.end-count.start)
 	case count.sts.Status.ObservedGeneration != count.sts.Generation:
 		return errors.New("the status is of an earlier generation")
 	}

@@ -59,7 +59,7 @@ func Strict(s Subject) Subject {
 		panic(fmt.Sprintf("plantest: Strict needs the Subject of a built-in kind, and Start[0] is %T: "+
 			"for your own kind, set Subject.Order", workload))
 	}
-	s.Order, s.Retries = withAdviceOnOrder(s.Order), true
+	s.Retries = true
 	draw := s.Draw
 	s.Draw = func(t *rapid.T) Snapshot {
 		at := draw(t)
@@ -117,15 +117,18 @@ func (s Subject) unlessWrapped(check planCheck) planCheck {
 		if at.isWrapped || s.wrapped != nil {
 			return nil
 		}
-		return check(at, result)
+		return withAdviceOnOrder(check)(at, result)
 	}
 }
 
-// withAdviceOnOrder tells the author of another order what to do.
+// withAdviceOnOrder tells the author of another order what to do. The order may be nil.
 func withAdviceOnOrder(order planCheck) planCheck {
+	if order == nil {
+		return nil
+	}
 	return func(at Snapshot, result workloads.Result) error {
 		if err := order(at, result); err != nil {
-			return fmt.Errorf("%w (if you change the order on purpose, set Subject.Order to your own rule after Strict)", err)
+			return fmt.Errorf("%w (if you change the order on purpose, set Subject.Order to your own rule)", err)
 		}
 		return nil
 	}

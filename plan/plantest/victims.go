@@ -21,7 +21,7 @@ func checkVictim(victim, survivor *corev1.Pod, order []criterion) error {
 		case -1:
 			return nil
 		case 1:
-			return fmt.Errorf("%s goes before %s, which %s", victim.Name, survivor.Name, c.first)
+			return fmt.Errorf("pod %s is deleted before pod %s, which %s", victim.Name, survivor.Name, c.first)
 		}
 	}
 	return nil

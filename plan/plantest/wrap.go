@@ -50,8 +50,8 @@ func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 	w := wrapped{s, wrapper, new(atomic.Pointer[sight])}
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
 	s.Step, s.StaleStep = w.step(s.Step), w.step(s.StaleStep)
-	s.Formulas, s.Order = w.check(s.Formulas), w.check(s.Order)
-	s.Goal = func(at Snapshot) error { return w.Goal(w.shown(at)) }
+	s.Formulas, s.Order = w.check(s.Formulas), withAdviceOnOrder(w.check(s.Order))
+	s.Goal = func(at Snapshot) error { return w.explain(at, w.Goal(w.shown(at))) }
 	s.MayIdle, s.wrapped = w.mayIdle, &w
 	if s.Follows != nil {
 		s.Follows = func(at Snapshot, waiting, refused plan.Action) bool { return w.Follows(w.shown(at), waiting, refused) }
@@ -146,7 +146,7 @@ func (w wrapped) step(step func(before, after Snapshot) error) func(before, afte
 	}
 	return func(before, after Snapshot) error {
 		shown := w.shown(before)
-		return step(shown, withWrites(shown, before, after))
+		return w.explain(before, step(shown, withWrites(shown, before, after)))
 	}
 }
 
@@ -159,7 +159,7 @@ func (w wrapped) check(check planCheck) planCheck {
 		if !shown.isShown && result.Empty() {
 			return nil // the wrapper waits without asking the planner, and the Goal judges that
 		}
-		return check(shown, result)
+		return w.explain(at, check(shown, result))
 	}
 }
 
