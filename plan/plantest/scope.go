@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // Scope is a small cluster with hosts, and the edits and faults that may happen in the cluster.
@@ -46,6 +47,22 @@ type Scope struct {
 	// With a Pause each edit takes a second, so that the objects of two revisions differ in their
 	// age.
 	Pause time.Duration
+}
+
+// WrapperScope returns the Scope that tests a wrapper around the built-in planner of s. Its Subject
+// is Wrap(Strict(s), wrapper). It has all faults, and a budget of five faults, edits, lags and ticks.
+//
+// That finds mechanical bugs. Add a rule that says what the wrapper is meant to do, as Always, Step
+// or Goal. [Wrap] judges the bounds by the spec that the wrapper shows. To hold the wrapper to the
+// bounds of the stored spec, set scope.Step = s.Step.
+//
+// The budget is for [CheckHistories] and [Fuzz]. It is far too large for [CheckStates].
+func WrapperScope(s Subject, wrapper func(workloads.Kind) workloads.Kind) Scope {
+	return Scope{
+		Subject: Wrap(Strict(s), wrapper),
+		Faults:  AllFaults(),
+		Budget:  Budget{Faults: 5, Edits: 5, Lags: 5, Ticks: 5},
+	}
 }
 
 // Defect is what is wrong with an image.

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -87,6 +89,39 @@ func All[T plan.Object](s Snapshot) []T {
 		all = append(all, obj.(T))
 	}
 	return all
+}
+
+// ActivePods returns the pods that the workload controls, and that have neither finished nor been
+// deleted. It follows the controllers of a pod, so it finds the pods of a Deployment through its
+// ReplicaSets, and those of a CronJob through its Jobs. It reads no status and no selector: a pod
+// counts until it is released, and an orphan once it is adopted.
+//
+// A rule that you set after [Wrap] gets the stored pods, whatever the wrapper shows to its planner.
+func ActivePods(at Snapshot) []*corev1.Pod {
+	if at.Workload == nil {
+		return nil
+	}
+	return generic.Filter(All[*corev1.Pod](at), func(pod *corev1.Pod) bool { return isActive(pod) && at.controls(pod) })
+}
+
+// controls reports whether the workload is among the controllers above an object.
+func (s Snapshot) controls(obj plan.Object) bool {
+	const deepest = 8 // controllers may form a cycle
+	for range deepest {
+		controller := metav1.GetControllerOfNoCopy(obj)
+		if controller == nil {
+			return false
+		}
+		if controller.UID == s.Workload.GetUID() {
+			return true
+		}
+		owner, err := s.Server.Get(plan.Ref{Kind: controller.Kind, Namespace: obj.GetNamespace(), Name: controller.Name})
+		if err != nil || owner.GetUID() != controller.UID {
+			return false
+		}
+		obj = owner
+	}
+	return false
 }
 
 func kindOf[T plan.Object]() string { return reflect.TypeFor[T]().Elem().Name() }
