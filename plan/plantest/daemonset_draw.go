@@ -55,8 +55,10 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 	}
 	owner := *metav1.NewControllerRef(ds, ds.GroupVersionKind())
 	var others []plan.Object
-	for i := range rapid.IntRange(0, 4).Draw(t, "nodes") {
-		others = append(others, drawNode(t, fmt.Sprintf("node-%d", i+1)))
+	isNodeDown := map[string]bool{}
+	for i := range Pick(t, "nodes", 2, 3, 4, 1, 0) {
+		node := drawNode(t, fmt.Sprintf("node-%d", i+1))
+		others, isNodeDown[node.Name] = append(others, node), slices.ContainsFunc(node.Status.Conditions, isDown)
 	}
 	hashes := []string{"forgotten"}
 	for i := range rapid.IntRange(0, 3).Draw(t, "revisions") {
@@ -70,7 +72,7 @@ func drawDaemonSet(t *rapid.T) Snapshot {
 		if isCalm {
 			pod.ObjectMeta = metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID, Labels: maps.Clone(ds.Spec.Template.Labels), OwnerReferences: []metav1.OwnerReference{owner}}
 			start(pod, fmt.Sprintf("node-%d", i%4+1), Epoch.Add(-time.Hour))
-			if Rarely(t, "not ready", 4) {
+			if isNodeDown[pod.Spec.NodeName] || Rarely(t, "not ready", 4) {
 				setReady(pod, corev1.ConditionFalse, seconds(Epoch))
 			}
 		}
@@ -142,7 +144,10 @@ func drawNode(t *rapid.T, name string) *corev1.Node {
 	if Rarely(t, "down", 4) {
 		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: Pick(t, "ready", corev1.ConditionUnknown, corev1.ConditionFalse)}}
 	}
-	node.Spec.Taints = Pick(t, "taints", nil, nil, nil, nil,
+	if !Rarely(t, "tainted", 3) {
+		return node
+	}
+	node.Spec.Taints = Pick(t, "taints",
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoSchedule}},
 		[]corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoExecute}},
 		[]corev1.Taint{{Key: "dedicated", Value: "db", Effect: corev1.TaintEffectNoSchedule}},

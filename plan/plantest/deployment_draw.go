@@ -278,6 +278,28 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 			others = append(others, podIn(Pick(t, "last pod", failed, terminating), rs.Name+"-1", "node-1", rs, rs.Spec.Template))
 		}
 	}
+	if len(d.Status.Conditions) > 0 && rapid.Bool().Draw(t, "no progress") {
+		countInStatus(d, others)
+		progressing := &d.Status.Conditions[0]
+		if !progressing.LastUpdateTime.IsZero() {
+			progressing.LastUpdateTime = Pick(t, "progress", seconds(Epoch.Add(-30*time.Minute)), progressing.LastUpdateTime)
+		}
+	}
 	policy := rollout.Policy{PodReplacementPolicy: Pick(t, "podReplacementPolicy", "", "", rollout.TerminationComplete)}
 	return NewSnapshot(policy, d, others...)
+}
+
+// countInStatus lets the status of a Deployment count the pods of its ReplicaSets. So a plan sees no
+// progress, and the deadline decides.
+func countInStatus(d *appsv1.Deployment, objects []plan.Object) {
+	status := &d.Status
+	status.Replicas, status.UpdatedReplicas, status.ReadyReplicas, status.AvailableReplicas = 0, 0, 0, 0
+	for _, m := range deploymentMembers(NewSnapshot(nil, d, objects...)) {
+		status.Replicas += m.Status.Replicas
+		status.ReadyReplicas += m.Status.ReadyReplicas
+		status.AvailableReplicas += m.Status.AvailableReplicas
+		if m.hasTemplate {
+			status.UpdatedReplicas = m.Status.Replicas
+		}
+	}
 }
