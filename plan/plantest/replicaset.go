@@ -12,6 +12,8 @@ import (
 
 // ReplicaSets returns the Subject for package replicaset. Its rules know the policy Keep, but Draw
 // does not set it: put it into the Policy of your snapshots or of your Scope.
+//
+// Start has the ReplicaSet web, with 2 replicas. The Edits scale it to 3, and to 1.
 func ReplicaSets() Subject {
 	return Subject{
 		Kind: WithPolicy(workloads.ReplicaSet),
