@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host/local"
@@ -21,6 +22,8 @@ import (
 	"github.com/kubeplan/kubeplan/replicaset"
 	"github.com/kubeplan/kubeplan/rollout"
 )
+
+const replicas, maxSurge, maxUnavailable = 2, 1, 0
 
 func main() {
 	if err := run(os.Stdout); err != nil {
@@ -32,7 +35,8 @@ func run(out io.Writer) error {
 	p := &printer{out: out}
 	h := local.New(p.wrap(workloads.Deployment(rollout.Policy{})), p.wrap(workloads.ReplicaSet(replicaset.Policy{})))
 	for _, image := range []string{"web:1", "web:2"} {
-		fmt.Fprintf(out, "A user applies a Deployment with 2 replicas of %s.\n", image)
+		fmt.Fprintf(out, "A user applies a Deployment of %s, with replicas %d, maxSurge %d and maxUnavailable %d.\n",
+			image, replicas, maxSurge, maxUnavailable)
 		if err := h.Apply(time.Now(), deployment(image)); err != nil {
 			return err
 		}
@@ -56,7 +60,10 @@ func deployment(image string) *appsv1.Deployment {
 	return &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
 		Spec: appsv1.DeploymentSpec{
-			Replicas: new(int32(2)),
+			Replicas: new(int32(replicas)),
+			Strategy: appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{
+				MaxSurge: new(intstr.FromInt32(maxSurge)), MaxUnavailable: new(intstr.FromInt32(maxUnavailable)),
+			}},
 			Selector: &metav1.LabelSelector{MatchLabels: labels},
 			Template: corev1.PodTemplateSpec{
 				ObjectMeta: metav1.ObjectMeta{Labels: labels},
@@ -103,10 +110,17 @@ func (p *printer) wrap(kind workloads.Kind) workloads.Kind {
 	return kind
 }
 
-// settle plans until nothing changes, and then prints what the Deployment waits for.
+// settle plans until nothing changes, and then prints the pods, and what the Deployment waits for.
 func (p *printer) settle(h *local.Host) {
 	h.Settle(time.Now())
 	for _, wait := range p.waits {
 		fmt.Fprintln(p.out, "   ", wait)
 	}
+	pods, available := h.Store.List("Pod", ""), 0
+	for _, pod := range pods {
+		if pod.(*corev1.Pod).Status.Phase == corev1.PodRunning { // here, each running pod is ready
+			available++
+		}
+	}
+	fmt.Fprintf(p.out, "    pods: %d (at most %d), available: %d\n", len(pods), replicas+maxSurge, available)
 }
