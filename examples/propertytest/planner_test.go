@@ -25,11 +25,15 @@ func TestRules(t *testing.T) { plantest.CheckRules(t, subject()) }
 // The workload reaches its goal, whatever has happened to the cluster before.
 func TestHistories(t *testing.T) { plantest.CheckHistories(t, scope(10)) }
 
-// go test -fuzz FuzzPlanner checks the rules and the histories, guided by coverage.
+// go test -fuzz FuzzPlanner checks the rules and the histories on ever new cases.
 func FuzzPlanner(f *testing.F) { plantest.Fuzz(f, scope(10)) }
 
 // The workload reaches its goal from every state of a small cluster.
-func TestStates(t *testing.T) { t.Log(plantest.CheckStates(t, scope(1), 100_000)) }
+func TestStates(t *testing.T) {
+	if report := plantest.CheckStates(t, scope(1), 100_000); !report.Complete {
+		t.Errorf("the search has reached its limit: %v", report)
+	}
+}
 
 // A host that plans before it sees its own writes creates pods twice. The model checker shows how.
 func TestStatesFindBrokenHost(t *testing.T) {
@@ -121,16 +125,10 @@ func draw(t *rapid.T) plantest.Snapshot {
 	return plantest.NewSnapshot(nil, rc, others...)
 }
 
-// count says how many pods exist and how many are desired. It counts in the plainest way, and does
-// not use the code of the planner.
+// count says how many pods exist and how many are desired. It does not use the code of the planner.
 func count(s plantest.Snapshot) (exist, desired int) {
 	rc := s.Workload.(*corev1.ReplicationController)
-	for _, pod := range plantest.All[*corev1.Pod](s) {
-		isFinished := pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
-		if metav1.IsControlledBy(pod, rc) && pod.DeletionTimestamp == nil && !isFinished {
-			exist++
-		}
-	}
+	exist = len(plantest.ActivePods(s))
 	if rc.Spec.Replicas == nil {
 		return exist, 1
 	}
@@ -142,7 +140,7 @@ func step(before, after plantest.Snapshot) error {
 	had, desired := count(before)
 	has, _ := count(after)
 	if has > max(had, desired) || has < min(had, desired) {
-		return fmt.Errorf("%d pods exist; there were %d, and %d are desired", has, had, desired)
+		return fmt.Errorf("the number of pods goes from %d to %d, and spec.replicas is %d", had, has, desired)
 	}
 	return nil
 }
@@ -154,7 +152,7 @@ func goal(s plantest.Snapshot) error {
 	case rc.DeletionTimestamp != nil:
 		return errors.New("the ReplicationController is being deleted")
 	case exist != desired:
-		return fmt.Errorf("%d pods exist, %d are desired", exist, desired)
+		return fmt.Errorf("the number of pods is %d, and spec.replicas is %d", exist, desired)
 	case int(rc.Status.Replicas) != exist || rc.Status.ObservedGeneration != rc.Generation:
 		return errors.New("the status is out of date")
 	}

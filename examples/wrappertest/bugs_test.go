@@ -1,11 +1,14 @@
 package wrappertest
 
 import (
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/internal/plannertest/violation"
@@ -35,9 +38,22 @@ func withBug(correct wrapper, bug plannertest.Bug) wrapper {
 	}
 }
 
+// forgetsZero is smallSurge without its condition.
+var forgetsZero = withBug(switchedOff, plannertest.Misreading(func(d *appsv1.Deployment) { setMaxSurge(d, intstr.FromInt32(1)) }))
+
+var forgetsPercentages = withBug(switchedOff, plannertest.Misreading(func(d *appsv1.Deployment) {
+	if limits := d.Spec.Strategy.RollingUpdate; limits != nil && limits.MaxSurge != nil && limits.MaxSurge.IntValue() > 1 {
+		setMaxSurge(d, intstr.FromInt32(1))
+	}
+}))
+
 // Wrap alone accepts each of these bugs. So the rule of the example has to find it.
 func TestMutantsOfIntent(t *testing.T) {
-	limitIsThree := plannertest.Misreading(func(rs *appsv1.ReplicaSet) { rs.Spec.Replicas = new(int32(3)) })
+	falseMeansOn := plannertest.Misreading(func(rs *appsv1.ReplicaSet) {
+		if rs.Annotations[hibernation] != "" {
+			rs.Spec.Replicas = new(int32(0))
+		}
+	})
 	busiestFirst := plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
 		pod.Annotations[corev1.PodDeletionCost] = "-" + pod.Annotations[sessions]
 	})
@@ -55,15 +71,18 @@ func TestMutantsOfIntent(t *testing.T) {
 		scope plantest.Scope
 		want  string
 	}{
-		"no limit":                        {limitScope(switchedOff), "more than two pods"},
-		"the limit is three":              {limitScope(withBug(atMostTwo, limitIsThree)), "more than two pods"},
-		"sessions are ignored":            {idlestScope(switchedOff), "a busy pod is deleted"},
-		"the busiest pod goes first":      {idlestScope(withBug(idlestFirst, busiestFirst)), "a busy pod is deleted"},
-		"the ConfigMap is ignored":        {configScope(switchedOff), "old configuration"},
-		"the template generation is kept": {configScope(withBug(followConfig, keepsGeneration)), "guarantee"},
-		"no pause":                        {nightScope(withBug(pauseAtNight, onlyWakes)), "begins at night"},
-		"the night begins an hour late":   {nightScope(withBug(pauseAtNight, beginsLate)), "begins at night"},
-		"the night never ends":            {nightScope(withBug(pauseAtNight, neverResumes)), "the goal is not reached"},
+		"the surge has no limit":            {surgeScope(switchedOff), "adds more than one pod"},
+		"a maxSurge of 0 becomes 1":         {surgeScope(forgetsZero), "guarantee MaxSurge"},
+		"a percentage has no limit":         {surgeScope(forgetsPercentages), "adds more than one pod"},
+		"no hibernation":                    {hibernateScope(switchedOff), "a pod is active"},
+		"false switches the hibernation on": {hibernateScope(withBug(hibernate, falseMeansOn)), "the plans differ"},
+		"sessions are ignored":              {idlestScope(switchedOff), "a busy pod is deleted"},
+		"the busiest pod goes first":        {idlestScope(withBug(idlestFirst, busiestFirst)), "a busy pod is deleted"},
+		"the ConfigMap is ignored":          {configScope(switchedOff), "old configuration"},
+		"the template generation is kept":   {configScope(withBug(followConfig, keepsGeneration)), "guarantee"},
+		"no pause":                          {nightScope(withBug(pauseAtNight, onlyWakes)), "begins at night"},
+		"the night begins an hour late":     {nightScope(withBug(pauseAtNight, beginsLate)), "begins at night"},
+		"the night never ends":              {nightScope(withBug(pauseAtNight, neverResumes)), "the goal is not reached"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for seed := range 500 {
@@ -88,4 +107,23 @@ func TestMutantWithoutNight(t *testing.T) {
 		}
 	}
 	t.Error("no rule fails")
+}
+
+func TestReadmeShowsTheFailureOfAMutant(t *testing.T) {
+	readme, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	shown := regexp.MustCompile("\n3\\. [^`]*").FindString(string(readme))
+
+	scope := surgeScope(forgetsZero)
+	scope.Budget = plantest.Budget{Edits: 2}
+	_, found := plantest.Explore(scope, 10_000)
+	if found == nil {
+		t.Fatal("the mutant is not found")
+	}
+	hashes := regexp.MustCompile(`web(-\w+)+`) // they depend on the version of k8s.io/api
+	if shown == "" || !strings.Contains(hashes.ReplaceAllString(found.Script, ""), hashes.ReplaceAllString(shown, "")) {
+		t.Errorf("the README shows%s\nand the failure is\n%s", shown, found.Script)
+	}
 }

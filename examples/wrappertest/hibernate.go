@@ -1,5 +1,3 @@
-// Package wrappertest has wrappers that show a built-in planner changed copies. Each wrapper has
-// its own file, and a test that you can copy with it.
 package wrappertest
 
 import (
@@ -9,14 +7,18 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// atMostTwo limits a ReplicaSet to two pods, whatever its spec says.
-func atMostTwo(kind workloads.Kind) workloads.Kind {
+const hibernation = "example.com/hibernate"
+
+// hibernate stops the pods of a ReplicaSet while its annotation is "true". spec.replicas stays, so
+// the ReplicaSet wakes up with its former size.
+func hibernate(kind workloads.Kind) workloads.Kind {
 	inner := kind.Plan
 	kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		rs := workload.(*appsv1.ReplicaSet).DeepCopy()
-		if rs.Spec.Replicas != nil && *rs.Spec.Replicas > 2 {
-			rs.Spec.Replicas = new(int32(2))
+		if workload.GetAnnotations()[hibernation] != "true" {
+			return inner(workload, observed)
 		}
+		rs := workload.(*appsv1.ReplicaSet).DeepCopy()
+		rs.Spec.Replicas = new(int32(0))
 		return inner(rs, observed)
 	}
 	return kind

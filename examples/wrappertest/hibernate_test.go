@@ -4,42 +4,54 @@ import (
 	"errors"
 	"fmt"
 	"testing"
-	"time"
 
+	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubeplan/kubeplan/plan/host/local"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
-	"github.com/kubeplan/kubeplan/replicaset"
 )
 
-func Example_atMostTwo() {
-	web := plantest.ReplicaSets().Start[0].(*appsv1.ReplicaSet)
-	web.Spec.Replicas = new(int32(5))
-
-	h := local.New(atMostTwo(workloads.ReplicaSet(replicaset.Policy{})))
-	err := h.Apply(time.Now(), web)
-	h.Settle(time.Now()) // plans until nothing changes
-
-	fmt.Println(len(h.Store.List("Pod", "")), "pods, error:", err)
-	// Output: 2 pods, error: <nil>
+func TestHibernate(t *testing.T) {
+	scope := hibernateScope(hibernate)
+	plantest.CheckRules(t, scope.Subject)
+	plantest.CheckHistories(t, scope)
 }
 
-func limitScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
-	return plantest.Scope{
-		Subject: plantest.Wrap(plantest.Strict(plantest.ReplicaSets()), wrapper),
-		Faults:  plantest.AllFaults(),
-		Budget:  plantest.Budget{Faults: 5, Edits: 5, Lags: 5},
-		Always: func(at plantest.Snapshot) error { // what the wrapper is meant to do
-			if at.Workload.(*appsv1.ReplicaSet).Status.Replicas > 2 {
-				return errors.New("more than two pods exist")
-			}
-			return nil
-		},
+func FuzzHibernate(f *testing.F) { plantest.Fuzz(f, hibernateScope(hibernate)) }
+
+func hibernateScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
+	builtIn := plantest.ReplicaSets()
+	scope := plantest.WrapperScope(builtIn, wrapper)
+
+	// No drawn ReplicaSet has the annotation, so only these edits switch the wrapper on and off.
+	for _, value := range []string{"true", "false"} {
+		annotate := func(rs *appsv1.ReplicaSet) { metav1.SetMetaDataAnnotation(&rs.ObjectMeta, hibernation, value) }
+		scope.Edits = append(scope.Edits, plantest.EditOf("kubectl annotate rs web "+hibernation+"="+value, "web", annotate))
 	}
-}
+	isOn := func(at plantest.Snapshot) bool { return at.Workload.GetAnnotations()[hibernation] == "true" }
 
-func TestRules(t *testing.T)     { plantest.CheckRules(t, limitScope(atMostTwo).Subject) }
-func TestHistories(t *testing.T) { plantest.CheckHistories(t, limitScope(atMostTwo)) }
-func FuzzAtMostTwo(f *testing.F) { plantest.Fuzz(f, limitScope(atMostTwo)) }
+	// While the wrapper is on, no pod is left.
+	goal := scope.Goal
+	scope.Goal = func(at plantest.Snapshot) error {
+		if isOn(at) && len(plantest.ActivePods(at)) > 0 {
+			return errors.New("a pod is active during the hibernation")
+		}
+		return goal(at)
+	}
+
+	// While it is off, it makes the plans of the built-in planner. The same rule tests a fork.
+	formulas := scope.Formulas
+	scope.Formulas = func(at plantest.Snapshot, got workloads.Result) error {
+		if isOn(at) {
+			return formulas(at, got)
+		}
+		want, err := builtIn.Plan(at)
+		if diff := cmp.Diff(want, got); diff != "" {
+			return fmt.Errorf("the plans differ (-built-in +yours):\n%s", diff)
+		}
+		return err
+	}
+	return scope
+}

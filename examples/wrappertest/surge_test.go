@@ -1,0 +1,73 @@
+package wrappertest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/plan/host/local"
+	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/replicaset"
+	"github.com/kubeplan/kubeplan/rollout"
+)
+
+func surgeScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
+	scope := plantest.WrapperScope(plantest.Deployments(), wrapper)
+	scope.Edits = append(scope.Edits, editMaxSurge("0"), editMaxSurge("100%"))
+	scope.Step = plantest.Deployments().Step // maxSurge and maxUnavailable of the stored spec hold
+	scope.Step = withOneMorePod(scope.Step)  // what the wrapper is meant to do
+	return scope
+}
+
+func TestRules(t *testing.T)      { plantest.CheckRules(t, surgeScope(smallSurge).Subject) }
+func TestHistories(t *testing.T)  { plantest.CheckHistories(t, surgeScope(smallSurge)) }
+func FuzzSmallSurge(f *testing.F) { plantest.Fuzz(f, surgeScope(smallSurge)) }
+
+func editMaxSurge(value string) plantest.Edit {
+	return plantest.EditOf("set maxSurge to "+value, "web", func(d *appsv1.Deployment) { setMaxSurge(d, intstr.Parse(value)) })
+}
+
+type step = func(before, after plantest.Snapshot) error
+
+// withOneMorePod also checks the bounds as if the spec allowed one more pod, and any downtime. The
+// built-in bounds know the orphans and the late requests that a count of our own would trip over.
+func withOneMorePod(bounds step) step {
+	return func(before, after plantest.Snapshot) error {
+		if err := bounds(before, after); err != nil {
+			return err
+		}
+		d := before.Workload.(*appsv1.Deployment).DeepCopy()
+		d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
+			MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromString("100%")),
+		}
+		before.Workload = d
+		if err := bounds(before, after); err != nil {
+			return fmt.Errorf("a rollout adds more than one pod: with a maxSurge of 1, %w", err)
+		}
+		return nil
+	}
+}
+
+func Example_smallSurge() {
+	web := plantest.Deployments().Start[0].(*appsv1.Deployment)
+	web.Spec.Replicas = new(int32(10))
+	setMaxSurge(web, intstr.FromString("50%"))
+	web.Spec.Strategy.RollingUpdate.MaxUnavailable = new(intstr.FromInt32(0))
+
+	h := local.New(smallSurge(workloads.Deployment(rollout.Policy{})), workloads.ReplicaSet(replicaset.Policy{}))
+	err := h.Apply(time.Now(), web)
+	h.Settle(time.Now()) // plans until nothing changes
+	fmt.Println(len(h.Store.List("Pod", "")), "pods, error:", err)
+
+	web.Spec.Template.Spec.Containers[0].Image = "web:2"
+	err = h.Apply(time.Now(), web)
+	h.Settle(time.Now())
+	fmt.Println(len(h.Store.List("Pod", "")), "pods, error:", err)
+	// Output:
+	// 10 pods, error: <nil>
+	// 11 pods, error: <nil>
+}
