@@ -100,7 +100,11 @@ func listOfGuarantees(t *testing.T, file string) string {
 			t.Fatalf("%s: %s has to state its guarantee in a comment, and to check %q", file, test.Name, name)
 		}
 		paragraphs := strings.Split(test.Doc.Text(), "\n\n")
-		list.WriteString(wrap(fmt.Sprintf("- **[%s](../%s).** %s", name, file, paragraphs[0]), "", "  "))
+		mark := ""
+		if slices.Contains(checkedForUsers(t, file), name) {
+			mark = " (plantest)"
+		}
+		list.WriteString(wrap(fmt.Sprintf("- **[%s](../%s)%s.** %s", name, file, mark, paragraphs[0]), "", "  "))
 		for _, paragraph := range paragraphs[1:] {
 			if paragraph = oneLine(paragraph); exception.MatchString(paragraph) {
 				list.WriteString(wrap("- "+paragraph, "  ", "    "))
@@ -110,6 +114,29 @@ func listOfGuarantees(t *testing.T, file string) string {
 		}
 	}
 	return list.String()
+}
+
+// kindsOfPlanners are the kinds of the built-in Subjects, by the file that has their guarantees.
+var kindsOfPlanners = map[string]string{
+	"replicaset/guarantees_test.go": "ReplicaSet", "rollout/guarantees_test.go": "Deployment",
+	"daemonset/guarantees_test.go": "DaemonSet", "statefulset/guarantees_test.go": "StatefulSet",
+	"job/guarantees_test.go": "Job", "cronjob/guarantees_test.go": "CronJob",
+}
+
+// checkedForUsers returns the guarantees that package plantest names for a kind: in the files of the
+// kind, in its case of Strict, and in the histories.
+func checkedForUsers(t *testing.T, file string) (names []string) {
+	kind := kindsOfPlanners[file]
+	if kind == "" {
+		return nil
+	}
+	_, strict, _ := strings.Cut(read(t, "plan/plantest/strict.go"), "v1."+kind+":\n")
+	strict, _, _ = strings.Cut(strict, "\tcase ")
+	source := strict + readAll(t, "plan/plantest/history.go", "plan/plantest/"+strings.ToLower(kind)+"_*.go")
+	for _, call := range regexp.MustCompile(`\b(?:guarantee|named)\("(\w+)"`).FindAllStringSubmatch(source, -1) {
+		names = append(names, call[1])
+	}
+	return names
 }
 
 func hasLiteral(test *ast.FuncDecl, text string) bool {
