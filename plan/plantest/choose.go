@@ -86,3 +86,12 @@ func chooseGroup[K comparable](random *rand.Rand, indexes []int, groupOf func(in
 	}
 	return groups[chosen]
 }
+
+// randomOf depends on all numbers. The fuzzer and rapid both prefer a few small ones.
+func randomOf(numbers []uint64) *rand.Rand {
+	var seed uint64
+	for _, n := range numbers {
+		seed = rand.NewPCG(seed, n).Uint64()
+	}
+	return rand.New(rand.NewPCG(seed, 0))
+}
