@@ -28,17 +28,10 @@ func TestSteerHistories(t *testing.T) { fleetHistories.CheckAll(t) }
 //
 // Assumption: A pod or a node can fail before the cache shows it.
 //
-// Definition: A pod also counts as working between two crashes if it is outdated, or if its last
-// run took over ten minutes. The exit code 0 is a crash only in the default container, which is
-// usually the first of the template.
-//
 // Definition: A node may not count for its first five minutes. With ignoreDownNodes, a node that is
 // not ready may not count, unless this update has replaced its pod. A node that has not been ready
 // since before the update counts as not replaced once it gets a taint that the template does not
 // tolerate.
-//
-// Assumption: A ready pod counts as working until its first crash, so a release that crashes later
-// can reach all pods. Set minReadySeconds.
 //
 // Assumption: A node no longer counts once it is deleted, or has no pod and a taint of yours keeps
 // the pod away. So if an autoscaler deletes the nodes that a template breaks, the update continues.
@@ -70,15 +63,6 @@ func TestGuaranteeSteerMaxUnavailable(t *testing.T) {
 // and so does the lack of a node.
 //
 // Definition: A node that does not count as down has no unfinished replacement.
-//
-// Definition: A crash from before a reboot of the node is no reported failure.
-//
-// Test limit: No real kubelet of the tests has CRI-O or a limited back-off. The model has these
-// statuses from the source of the kubelet.
-//
-// Assumption: The status of a pod is current. After a back-off, the kubelet still reports the
-// failure during the postStart hook of the next run, and so does the last status from an
-// unreachable node.
 //
 // Assumption: Kubernetes uses the new template for each pod that it creates, also on a new node.
 //
@@ -216,8 +200,8 @@ func TestGuaranteeSteerConverges(t *testing.T) {
 // --steer asks a person at its own deadline. In an operator, alert on an update that takes too
 // long.
 //
-// Limit: --steer does not see an adopted pod without the label controller-revision-hash. It reports
-// that the node has no pod. Delete that pod.
+// Known problem (An adopted daemon pod): --steer does not see an adopted pod without the label
+// controller-revision-hash. It reports that the node has no pod. Delete that pod.
 func TestGuaranteeSteerStallAsks(t *testing.T) {
 	steering.Check(t, "SteerStallAsks", steerMutant{
 		Name: "waits for a day",

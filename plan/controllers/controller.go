@@ -40,7 +40,7 @@ type Controller[T client.Object] struct {
 	// that planner needs, and only a change that matters to it wakes the workload. For a node, that
 	// is a change of its labels, its taints or spec.unschedulable.
 	//
-	// A plan may write only the workload and the observed kinds.
+	// A plan may write only the workload and the observed kinds. An error of Plan becomes an event.
 	Planner workloads.Kind
 	// Workload converts an object to the built-in workload that the planner expects. Copy the stored
 	// status of the object into the workload. The object becomes the controller of everything that
