@@ -86,19 +86,14 @@ data:
     kubernetes: {labels: {app: pg}}
     restapi: {listen: "0.0.0.0:8008"}
 
-    # A leader that has crashed is ahead of its successor, and cannot replicate from it. It would pass
-    # the probe without any new data, and an update could promote it. The checksums and the two
-    # settings for pg_rewind prevent that, and only together.
-    #
-    # Patroni reads bootstrap only when it creates a database. For an existing one, set use_pg_rewind
-    # with "patronictl edit-config". If it has no checksums, it needs wal_log_hints. No test runs
-    # these two steps.
-    bootstrap:
-      initdb: [data-checksums] # pg_rewind needs them
-      dcs:
-        postgresql:
-          use_pg_rewind: true # the former leader takes back what its successor does not have
+    bootstrap: # Patroni reads this section only when it creates a database
+      initdb: [data-checksums]
+      dcs: {ttl: 30} # this is the default, but Patroni 3.0.2 does not start without dcs
     postgresql:
+      # A leader that has crashed is ahead of its successor, and cannot replicate from it. It would
+      # pass the probe without any new data, and an update could promote it. The next two settings
+      # prevent that, and only together. An existing database gets them when its pods are replaced.
+      use_pg_rewind: true # the former leader takes back what its successor does not have
       remove_data_directory_on_rewind_failure: true # if pg_rewind fails, it takes a new copy
       listen: 0.0.0.0:5432
       data_dir: /data/postgresql # Patroni could not remove the root of the volume

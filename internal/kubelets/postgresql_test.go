@@ -24,7 +24,7 @@ import (
 )
 
 // PostgreSQL runs under Patroni from the file in examples/postgresql, while a client writes. The
-// test judges the steered database, and prints the figures of one with RollingUpdate beside it.
+// test judges the steered databases, and prints the figures of one with RollingUpdate beside them.
 func TestPostgreSQL(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t)
@@ -46,16 +46,28 @@ func TestPostgreSQL(t *testing.T) {
 			db.formerLeaderCannotRejoin()
 		}
 	}
-	together(t, map[string]func(*testing.T){steered: play, rolling: play})
+	playExisting := func(t *testing.T) {
+		db := newDatabase(t, c)
+		db.adoptTheExample()
+		db.formerLeaderRewinds()
+		db.formerLeaderCannotRejoin()
+	}
+	together(t, map[string]func(*testing.T){steered: play, rolling: play, existing: playExisting})
 }
+
+// existing is a steered database that was created without checksums and the settings for pg_rewind.
+const existing = "existing"
+
+var rewindSettings = regexp.MustCompile(`(?m)^ *(initdb|use_pg_rewind|remove_data_directory_on_rewind_failure):.*\n`)
 
 // A database is the StatefulSet of the example, on three nodes of its own.
 type database struct {
 	t         *testing.T
 	cluster   *cluster.Cluster
-	namespace string // steered or rolling
+	namespace string // steered, rolling or existing
 	nodes     []*cluster.Node
 	programs  string // the folder of psql in the image
+	example   string // the manifest
 	dead      string // the pod whose node has no power
 
 	mutex     sync.Mutex
@@ -77,9 +89,14 @@ func newDatabase(t *testing.T, c *cluster.Cluster) *database {
 	db.kubectl("create", "secret", "generic", "pg",
 		"--from-literal=superuser=1st", "--from-literal=replication=2nd", "--from-literal=api=3rd")
 	example := db.kubectl("kustomize", "--load-restrictor=LoadRestrictionsNone", must(filepath.Abs("testdata/postgresql")))
-	db.apply(fill(example, map[string]string{"namespace": db.namespace, "programs": db.programs}))
+	db.example = fill(example, map[string]string{"namespace": db.namespace, "programs": db.programs})
+	if db.namespace == existing {
+		db.apply(rewindSettings.ReplaceAllString(db.example, ""))
+	} else {
+		db.apply(db.example)
+	}
 
-	if db.namespace == steered {
+	if db.namespace != rolling {
 		manifest := must(os.ReadFile(*checkout + "/plan/controllers/manifests/kubeplan-steer-namespaced.yaml"))
 		if regexp.MustCompile(`(?m)^kind: ClusterRole`).Match(manifest) {
 			t.Error("the manifest needs more than Roles")
@@ -189,19 +206,42 @@ func (db *database) leaderDies() {
 	db.demand(db.lostWrites() == lost, "the return of the old leader must lose no write")
 }
 
+// adoptTheExample applies the example to an existing database, and replaces its pods.
+func (db *database) adoptTheExample() {
+	db.demand(db.query("show data_checksums") == "off", "the existing database must have no checksums")
+	db.apply(db.example)
+	db.release("VERSION=2")
+	db.untilUpdated()
+}
+
+// formerLeaderRewinds crashes the leader. Without use_pg_rewind, that pod becomes ready although it
+// replicates nothing.
+func (db *database) formerLeaderRewinds() {
+	hasLaterData, hasNewCopy := db.crashLeader("700")
+	db.demand(hasLaterData && !hasNewCopy, "a former leader has to rewind, and to get the later data")
+	db.untilUpdated()
+}
+
 // formerLeaderCannotRejoin crashes the leader, and lets pg_rewind fail when that pod returns.
 // Without the settings of the example, the pod becomes ready although it replicates nothing.
 func (db *database) formerLeaderCannotRejoin() {
+	hasLaterData, hasNewCopy := db.crashLeader("400") // pg_rewind fails if it cannot write a file
+	db.demand(hasLaterData && hasNewCopy, "a former leader that cannot rewind must be ready only with a new copy")
+}
+
+// crashLeader gives a file of the leader an unusual mode, which only a new copy of the database
+// resets. Then it reboots the leader's node, and waits until the pod is ready.
+func (db *database) crashLeader(mode string) (hasLaterData, hasNewCopy bool) {
 	const file = "/data/postgresql/pg_ident.conf"
 	former := db.leaders()[0]
-	db.kubectl("exec", former.Name, "--", "chmod", "400", file) // pg_rewind fails if it cannot write a file
+	db.kubectl("exec", former.Name, "--", "chmod", mode, file)
 	// The last writes reach no replica. They are too few to forbid a failover.
 	senders := strings.Join(strings.Fields(db.query("select pid from pg_stat_replication")), " ")
 	db.kubectl("exec", former.Name, "--", "sh", "-c", "kill -STOP "+senders)
-	db.query("create table before_the_crash as select generate_series(1, 2000)")
+	db.query("create table before_crash_" + mode + " as select generate_series(1, 2000)")
 	db.nodeOf(former).CutPower(db.t)
 	db.dead = former.Name
-	db.query("create table after_the_crash ()")
+	db.query("create table after_crash_" + mode + " ()")
 	db.nodeOf(former).Boot(db.t)
 	cluster.Eventually(db.t, "the former leader has restarted, and is ready", func() error {
 		pod := must(db.cluster.Client.CoreV1().Pods(db.namespace).Get(db.t.Context(), former.Name, metav1.GetOptions{}))
@@ -212,10 +252,10 @@ func (db *database) formerLeaderCannotRejoin() {
 	})
 	db.dead = ""
 
-	hasTable := db.queryPod(former.Name, "select to_regclass('after_the_crash') is not null") == "t"
-	hasNewCopy := db.kubectl("exec", former.Name, "--", "stat", "--format=%a", file) != "400"
-	db.t.Logf("the former leader %s is ready. It has a new copy: %v, and the later data: %v", former.Name, hasNewCopy, hasTable)
-	db.demand(hasNewCopy && hasTable, "a former leader that cannot rewind must be ready only with a new copy")
+	hasLaterData = db.queryPod(former.Name, "select to_regclass('after_crash_"+mode+"') is not null") == "t"
+	hasNewCopy = db.kubectl("exec", former.Name, "--", "stat", "--format=%a", file) != mode
+	db.t.Logf("the former leader %s is ready. It has a new copy: %v, and the later data: %v", former.Name, hasNewCopy, hasLaterData)
+	return hasLaterData, hasNewCopy
 }
 
 func (db *database) nodeOf(pod corev1.Pod) *cluster.Node {
@@ -248,10 +288,10 @@ func (db *database) pause() (resume func()) {
 	return func() { annotate(annotation) }
 }
 
-// demand fails the test of the steered database.
+// demand fails the test of a steered database.
 func (db *database) demand(holds bool, what string) {
 	db.t.Helper()
-	if !holds && db.namespace == steered {
+	if !holds && db.namespace != rolling {
 		db.t.Error(what)
 	}
 }
