@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -25,10 +26,15 @@ func hibernateScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope 
 	builtIn := plantest.ReplicaSets()
 	scope := plantest.WrapperScope(builtIn, wrapper)
 
-	// No drawn ReplicaSet has the annotation, so only these edits switch the wrapper on and off.
+	// Nothing has the annotation by itself. So switch the wrapper on in drawn clusters, and by edits.
+	draw := scope.Draw
+	scope.Draw = func(t *rapid.T) plantest.Snapshot {
+		at := draw(t)
+		annotate(plantest.Pick(t, "hibernation", "false", "true"))(at.Workload.(*appsv1.ReplicaSet))
+		return at
+	}
 	for _, value := range []string{"true", "false"} {
-		annotate := func(rs *appsv1.ReplicaSet) { metav1.SetMetaDataAnnotation(&rs.ObjectMeta, hibernation, value) }
-		scope.Edits = append(scope.Edits, plantest.EditOf("kubectl annotate rs web "+hibernation+"="+value, "web", annotate))
+		scope.Edits = append(scope.Edits, plantest.EditOf("set hibernation to "+value, "web", annotate(value)))
 	}
 	isOn := func(at plantest.Snapshot) bool { return at.Workload.GetAnnotations()[hibernation] == "true" }
 
@@ -54,4 +60,8 @@ func hibernateScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope 
 		return err
 	}
 	return scope
+}
+
+func annotate(value string) func(*appsv1.ReplicaSet) {
+	return func(rs *appsv1.ReplicaSet) { metav1.SetMetaDataAnnotation(&rs.ObjectMeta, hibernation, value) }
 }

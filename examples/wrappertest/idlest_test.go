@@ -30,8 +30,8 @@ func idlestScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	scope := plantest.WrapperScope(plantest.ReplicaSets(), wrapper)
 
 	// No drawn pod has the annotation, so an edit adds it.
-	annotate := func(pod *corev1.Pod) { metav1.SetMetaDataAnnotation(&pod.ObjectMeta, sessions, "9") }
-	scope.Edits = append(scope.Edits, plantest.EditOf("kubectl annotate pod web-* "+sessions+"=9", "web-*", annotate))
+	addSessions := func(pod *corev1.Pod) { metav1.SetMetaDataAnnotation(&pod.ObjectMeta, sessions, "9") }
+	scope.Edits = append(scope.Edits, plantest.EditOf("kubectl annotate pod web-* "+sessions+"=9", "web-*", addSessions))
 
 	// This is what the wrapper is meant to do.
 	bounds := scope.Step

@@ -406,7 +406,7 @@ func jobGoal(s Snapshot) error {
 	case count.unprotected > 0:
 		return fmt.Errorf("%d active pods will not be counted", count.unprotected)
 	case hasCondition(count.job, batchv1.JobSuspended) != *count.job.Spec.Suspend:
-		return errors.New("the status does not say whether the Job is suspended")
+		return fmt.Errorf("spec.suspend is %t, and the condition Suspended says otherwise", *count.job.Spec.Suspend)
 	case len(count.active) != count.desired() || len(count.active) == 0 && !*count.job.Spec.Suspend:
 		return fmt.Errorf("the number of active pods is %d, and %s", len(count.active), count.describeDesired())
 	case int(status.Active) != len(count.active):

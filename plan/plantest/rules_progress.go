@@ -15,7 +15,8 @@ import (
 
 // This file has the rules about progress: plans end, say what they wait for, and wake the host.
 
-const adviceOnSilence = "Return an action, or a plan.Wait that says why there is none. If this cluster is right, correct Subject.Goal."
+const adviceOnSilence = "Return an action, or a plan.Wait that says why there is none. " +
+	"If this cluster is right, correct Subject.Goal."
 
 func (s Subject) checkNeverSilent(t *rapid.T) {
 	at := s.draw(t)
@@ -143,11 +144,15 @@ func drawQuiet(t *rapid.T, now, wake time.Time) []time.Time {
 	return []time.Time{wake.Add(-1), now.Add(time.Duration(between))}
 }
 
+const adviceOnRefusals = "A planner has to try other objects first, as Observed.Undone says. A wrapper has to pass that on, " +
+	"and to leave the planner a choice. If the delay is intended, allow it in Subject.Follows."
+
 // checkRefusal has the API server refuse all writes to one object, or to the status of the
 // workload. Everything else gets done. So once the writes are allowed again, no other object has to
 // be written in the same way. If the status was refused, no other object has to be written at all.
 func (s Subject) checkRefusal(t *rapid.T) {
-	at := s.Draw(t)
+	first := s.Draw(t)
+	at := first
 	candidates := generic.Without(s.mustPlan(t, at).Actions, func(a plan.Action) bool {
 		creation, creates := a.(plan.Create)
 		return isWait(a) || creates && hasGeneratedName(creation.Object) // no API server refuses such a name forever
@@ -178,9 +183,7 @@ func (s Subject) checkRefusal(t *rapid.T) {
 	repeat(s.Rounds, func(a plan.Action) fate {
 		sameVerb := reflect.TypeOf(a) == reflect.TypeOf(victim)
 		if a.Target() != victim.Target() && (sameVerb || isStatus) && (s.Follows == nil || !s.Follows(stuck, a, victim)) {
-			t.Fatalf("%q was not done until the API server accepted %q. Pass Observed.Undone on, and try refused actions last. "+
-				"If the delay is intended, allow it in Subject.Follows\n%#v",
-				a, victim, at)
+			t.Fatalf("%q was not done until the API server accepted %q. %s\nThe refusals began in %#v", a, victim, adviceOnRefusals, first)
 		}
 		return answered
 	})
