@@ -42,7 +42,7 @@ func cronJobFormulas(s Snapshot, result workloads.Result) error {
 		guarantee("Schedule", count.checkStart(result)),
 		guarantee("Concurrency", count.checkReplaced(deleted)),
 		guarantee("History", count.checkHistory(deleted)),
-		guarantee("Status", count.compareStatus(result.Status.(batchv1.CronJobStatus))),
+		guarantee("Status", ofResult(count.compareStatus(result.Status.(batchv1.CronJobStatus)))),
 	)
 }
 

@@ -40,7 +40,7 @@ func daemonSetFormulas(s Snapshot, result workloads.Result) error {
 		guarantee("OnePodPerNode", p.checkFormerPods()),
 		guarantee("Placement", p.checkPlacement()),
 		guarantee("FinishedPods", p.checkBackoff()),
-		guarantee("Status", compareDaemonSetStatus(s, p.daemonNodes, p.hashes, result.Status.(appsv1.DaemonSetStatus))),
+		guarantee("Status", ofResult(compareDaemonSetStatus(s, p.daemonNodes, p.hashes, result.Status.(appsv1.DaemonSetStatus)))),
 	)
 }
 

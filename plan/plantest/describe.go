@@ -1,6 +1,7 @@
 package plantest
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -178,11 +179,11 @@ func text(result workloads.Result) string {
 	for _, e := range result.Events {
 		lines = append(lines, fmt.Sprintf("  event %s %s: %s", e.Type, e.Reason, e.Message))
 	}
-	return strings.Join(append(lines, "  end"), "\n")
+	return cmp.Or(strings.Join(lines, "\n"), "  (empty)")
 }
 
-// differences names the fields in which two values differ, as in "status.replicas is 3, not 2". It is
-// empty if their JSON is the same.
+// differences names the fields in which two values differ, as in "status.replicas is 3, not 2". It
+// is empty if their JSON is the same.
 func differences(root string, got, want any) string {
 	const most = 6
 	tree := func(value any) (tree any) {
@@ -210,21 +211,30 @@ func checkStatus(got, want any) error {
 	if equality.Semantic.DeepEqual(got, want) {
 		return nil
 	}
-	return fmt.Errorf("the status does not agree with the observed objects: %s", differences("status", got, want))
+	return fmt.Errorf("the fields do not agree with the observed objects: %s", differences("status", got, want))
 }
 
-// describePlans says how a plan differs from the expected one. It shows the two plans only if they do
-// other things, and else the fields of the first action that differs.
-func describePlans(got, want workloads.Result) string {
-	if text(got) != text(want) {
-		return fmt.Sprintf("the plan is\n%s\nand not\n%s", text(got), text(want))
+// ofResult says that an error is about Result.Status. The action that writes the status may have
+// another one.
+func ofResult(err error) error {
+	if err == nil {
+		return nil
 	}
-	for i, a := range got.Actions {
-		if fields := differences("", a, want.Actions[i]); fields != "" {
-			return fmt.Sprintf("in %q, %s", a, fields)
+	return fmt.Errorf("in Result.Status, %w", err)
+}
+
+// describePlans says how a plan differs from an earlier one. It shows the two plans only if they do
+// other things, and else the fields of the first action that differs.
+func describePlans(later, earlier workloads.Result) string {
+	if text(later) != text(earlier) {
+		return fmt.Sprintf("the plan becomes\n%s\nBefore, it was\n%s", text(later), text(earlier))
+	}
+	for i, a := range later.Actions {
+		if fields := differences("", a, earlier.Actions[i]); fields != "" {
+			return fmt.Sprintf("%q changes: %s", a, fields)
 		}
 	}
-	return differences("Result", got, want)
+	return differences("Result", later, earlier)
 }
 
 func deletedOrNot(mustBeDeleted bool) string {

@@ -107,7 +107,7 @@ func findChange(originals, copies []plan.Object) string {
 			return fmt.Sprintf("call slices.Clone before you filter or sort the list of %ss", plan.KindOf(original).Kind)
 		}
 		if !reflect.DeepEqual(original, copies[i]) {
-			return fmt.Sprintf("call DeepCopy on an object, and slices.Clone on its list, before this change: %s",
+			return fmt.Sprintf("call DeepCopy on an object before you change it, and slices.Clone on its list. The change in memory was: %s",
 				plan.Update{Before: original, After: copies[i]})
 		}
 	}

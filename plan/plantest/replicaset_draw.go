@@ -102,7 +102,9 @@ func drawScaleDown(t *rapid.T, at Snapshot) Snapshot {
 		other.Name, other.UID = app, ownedMeta(app, rs, nil).UID
 		other.Spec.Selector, other.Spec.Template.Labels = selectApp(app), map[string]string{"app": app}
 		if app == "api" { // it is no sibling
-			foreign := metav1.OwnerReference{APIVersion: "apps/v1", Kind: "Deployment", Name: app, UID: "uid-of-other", Controller: new(true)}
+			foreign := metav1.OwnerReference{
+				APIVersion: "apps/v1", Kind: "Deployment", Name: app, UID: "uid-of-other", Controller: new(true),
+			}
 			other.OwnerReferences = Pick(t, "owner", nil, []metav1.OwnerReference{foreign})
 		}
 		others = append(others, other)

@@ -38,7 +38,7 @@ func replicaSetFormulas(s Snapshot, result workloads.Result) error {
 	count := countReplicaSetPods(s)
 	return errors.Join(
 		guarantee("Pace", replicaSetPace(s, count, result)),
-		guarantee("Status", compareReplicaSetStatus(count, result.Status.(appsv1.ReplicaSetStatus))),
+		guarantee("Status", ofResult(compareReplicaSetStatus(count, result.Status.(appsv1.ReplicaSetStatus)))),
 		guarantee("Keep", checkKeep(s, count, result)),
 		guarantee("ScaleDownOrder", checkVictims(s, count, replicaSetVictims(result))),
 	)

@@ -72,14 +72,15 @@ func addresses(v reflect.Value, visit func(uintptr)) {
 	}
 }
 
-// checkInputOrder shuffles the lists and leaves out the kinds of the objects, as typed clients do. It
-// plans a few times, since the order of Go's maps changes from one loop to the next.
+// checkInputOrder shuffles the lists and leaves out the kinds of the objects, as typed clients do.
+// It plans a few times, since the order of Go's maps changes from one loop to the next.
 func (s Subject) checkInputOrder(t *rapid.T) {
 	at := s.draw(t)
 	first := s.mustPlan(t, at)
 	kind := s.Kind(at.Policy)
 	for range 4 {
-		again, err := kind.Plan(at.Workload, workloads.Observed{Now: at.Now, Undone: at.Undone, Memory: at.Memory, List: func(kind string) []plan.Object {
+		observed := at.observed()
+		observed.List = func(kind string) []plan.Object {
 			list := slices.Clone(at.List(kind))
 			if len(list) > 0 {
 				list = rapid.Permutation(list).Draw(t, "order")
@@ -92,13 +93,14 @@ func (s Subject) checkInputOrder(t *rapid.T) {
 				list[i].GetObjectKind().SetGroupVersionKind(schema.GroupVersionKind{})
 			}
 			return list
-		}})
+		}
+		again, err := kind.Plan(at.Workload, observed)
 		if err != nil {
 			t.Fatalf("another order of the same objects gets no plan: %v\n%#v", err, at)
 		}
 		if compact(again) != compact(first) {
-			t.Fatalf("the same objects give another plan: sort the lists of Observed and the keys of maps, "+
-				"and do not read the TypeMeta of observed objects. The second time, %s\n%#v", describePlans(again, first), at)
+			t.Fatalf("the plan depends on the order of a list or a map, or on the TypeMeta of an observed object. "+
+				"Sort a clone of each list. With the same objects in another order, %s\n%#v", describePlans(again, first), at)
 		}
 	}
 }
@@ -148,8 +150,8 @@ func (s Subject) checkDefaults(t *rapid.T) {
 	s.Defaults(written.Workload)
 	unset, set := s.mustPlan(t, at), s.mustPlan(t, written)
 	if effects(at, unset) != effects(at, set) {
-		t.Fatalf("an unset field has to mean its default (%s). Without the defaults, %s\n%#v",
-			differences("", at.Workload, written.Workload), describePlans(unset, set), at)
+		t.Fatalf("an unset field has to mean the same as its default. With the defaults written (%s), %s\n%#v",
+			differences("", written.Workload, at.Workload), describePlans(set, unset), at)
 	}
 }
 

@@ -36,7 +36,7 @@ func (s Subject) checkCompleteActions(t *rapid.T) {
 			written[target] = true
 		}
 		if err != nil {
-			t.Fatalf("%q %v, in the plan\n%s\nof %#v", a, err, text(result), at)
+			t.Fatalf("%q %v\nThe plan is\n%s\nIt is made for %#v", a, err, text(result), at)
 		}
 	}
 	for _, e := range result.Events {
@@ -70,7 +70,7 @@ func checkAction(at Snapshot, a plan.Action, wake time.Time) error {
 			return errors.New("lacks For or Reason")
 		}
 		if !a.Until.IsZero() && (wake.IsZero() || wake.After(a.Until)) {
-			return fmt.Errorf("ends at %s, and %s: change Wait.Until and Result.Wake together", a.Until, tellWake(wake))
+			return fmt.Errorf("ends at %s, and %s: keep Result.Wake, and shift it only together with Wait.Until", a.Until, tellWake(wake))
 		}
 	}
 	return nil
@@ -110,7 +110,7 @@ func (s Subject) checkPlan(t *rapid.T, check planCheck) {
 		return
 	}
 	if err := check(at, result); err != nil {
-		violation.Fatal(t, fmt.Errorf("%w, in the plan\n%s\nof %#v", err, text(result), at))
+		violation.Fatal(t, fmt.Errorf("%w\nThe plan is\n%s\nIt is made for %#v", err, text(result), at))
 	}
 }
 
@@ -131,11 +131,11 @@ func (s Subject) checkSubsets(t *rapid.T) {
 			continue
 		}
 		if _, err := after.Server.Send(after.Now, a); err != nil {
-			t.Fatalf("%q is refused: %v, in the plan\n%s\nof %#v", a, err, text(result), before)
+			t.Fatalf("%q is refused: %v\nThe plan is\n%s\nIt is made for %#v", a, err, text(result), before)
 		}
 		after = after.refresh()
 		if err := s.Step(before, after); err != nil {
-			violation.Fatal(t, fmt.Errorf("after %q: %w, in the plan\n%s\nof %#v", a, err, text(result), before))
+			violation.Fatal(t, fmt.Errorf("after %q: %w\nThe plan is\n%s\nIt is made for %#v", a, err, text(result), before))
 		}
 	}
 }
@@ -146,7 +146,7 @@ func (s Subject) checkOwnership(t *rapid.T) {
 	result := s.mustPlan(t, at)
 	for _, a := range result.Actions {
 		if err := at.permits(a); err != nil {
-			t.Fatalf("%q %v, in the plan\n%s\nof %#v", a, err, text(result), at)
+			t.Fatalf("%q %v\nThe plan is\n%s\nIt is made for %#v", a, err, text(result), at)
 		}
 	}
 }

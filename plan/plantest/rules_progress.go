@@ -16,7 +16,7 @@ import (
 // This file has the rules about progress: plans end, say what they wait for, and wake the host.
 
 const adviceOnSilence = "Return an action, or a plan.Wait that says why there is none. " +
-	"If this cluster is right, correct Subject.Goal."
+	"If this cluster should count as done, correct Subject.Goal."
 
 func (s Subject) checkNeverSilent(t *rapid.T) {
 	at := s.draw(t)
@@ -72,7 +72,7 @@ func (s Subject) checkPlansEnd(t *rapid.T) {
 			s.Rounds, lines(busy.log), at)
 	}
 	if s.isSilent(t, s.afterBeside(at)) && s.isSilent(t, at) {
-		t.Fatalf("the plans have ended, and the goal is not reached: %v. %s\n%#v", s.Goal(at), adviceOnSilence, at)
+		t.Fatalf("after some plans the plan is empty, and the goal is not reached: %v. %s\n%#v", s.Goal(at), adviceOnSilence, at)
 	}
 }
 
@@ -144,8 +144,9 @@ func drawQuiet(t *rapid.T, now, wake time.Time) []time.Time {
 	return []time.Time{wake.Add(-1), now.Add(time.Duration(between))}
 }
 
-const adviceOnRefusals = "A planner has to try other objects first, as Observed.Undone says. A wrapper has to pass that on, " +
-	"and to leave the planner a choice. If the delay is intended, allow it in Subject.Follows."
+const adviceOnRefusals = "Observed.Undone lists the refused writes, so that a planner tries other objects first. " +
+	"A wrapper has to pass it on, and to leave the planner another object to try. " +
+	"If the delay is intended, allow it in Subject.Follows."
 
 // checkRefusal has the API server refuse all writes to one object, or to the status of the
 // workload. Everything else gets done. So once the writes are allowed again, no other object has to

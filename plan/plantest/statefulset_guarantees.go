@@ -200,7 +200,7 @@ func statefulSetStatus(s Snapshot, result workloads.Result) error {
 	if !count.policy.BindClaims && slices.ContainsFunc(result.Actions, func(a plan.Action) bool { _, binds := a.(plan.Bind); return binds }) {
 		return errors.New("claims are bound, and nobody has asked for it")
 	}
-	return guarantee("Status", count.compareStatus(result.Status.(appsv1.StatefulSetStatus)))
+	return guarantee("Status", ofResult(count.compareStatus(result.Status.(appsv1.StatefulSetStatus))))
 }
 
 func (c statefulSetPods) compareStatus(status appsv1.StatefulSetStatus) error {
@@ -268,7 +268,7 @@ func statefulSetGoal(s Snapshot) error {
 	}
 	for ordinal := count.partition; ordinal < count.end; ordinal++ {
 		if pod := count.pods[ordinal]; !count.isUpdated(pod) {
-			return fmt.Errorf("pod %s is not updated", pod.Name)
+			return fmt.Errorf("pod %s does not have the revision of the template", pod.Name)
 		}
 	}
 	for _, claim := range All[*corev1.PersistentVolumeClaim](s) {
