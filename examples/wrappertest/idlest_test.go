@@ -51,8 +51,8 @@ func idlestScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	return scope
 }
 
-// busyPods counts the ready pods that have sessions. A pod that is not ready is deleted first in any
-// case.
+// busyPods counts the ready pods that have sessions. A pod that is not ready is deleted first in
+// any case.
 func busyPods(at plantest.Snapshot) (count int) {
 	for _, pod := range readyPods(at) {
 		if pod.Annotations[sessions] != "" {

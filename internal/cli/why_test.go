@@ -177,7 +177,8 @@ $`)
 	}
 }
 
-// TestWhyYoungCause: the list shows the age of a cause, and the exit status says whether it is stuck.
+// TestWhyYoungCause: the list shows the age of a cause, and the exit status says whether it is
+// stuck.
 func TestWhyYoungCause(t *testing.T) {
 	const from = "--from ../../plan/why/testdata/scheduling/gate-is-removed.yaml"
 	for _, c := range []struct {

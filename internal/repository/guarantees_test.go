@@ -123,8 +123,8 @@ var kindsOfPlanners = map[string]string{
 	"job/guarantees_test.go": "Job", "cronjob/guarantees_test.go": "CronJob",
 }
 
-// checkedForUsers returns the guarantees that package plantest names for a kind: in the files of the
-// kind, in its case of Strict, and in the histories.
+// checkedForUsers returns the guarantees that package plantest names for a kind: in the files of
+// the kind, in its case of Strict, and in the histories.
 func checkedForUsers(t *testing.T, file string) (names []string) {
 	kind := kindsOfPlanners[file]
 	if kind == "" {

@@ -206,8 +206,8 @@ func countTicks(s Snapshot) ticks {
 	return count
 }
 
-// latestRun goes back from now, minute by minute, to the last run or the creation. An interval counts
-// from there.
+// latestRun goes back from now, minute by minute, to the last run or the creation. An interval
+// counts from there.
 func latestRun(c *batchv1.CronJob, since, now time.Time) time.Time {
 	if text, isInterval := strings.CutPrefix(c.Spec.Schedule, "@every "); isInterval {
 		if every, _ := time.ParseDuration(text); now.Sub(since) >= every {

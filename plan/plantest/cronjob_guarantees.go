@@ -194,8 +194,8 @@ func isRunNameTaken(s Snapshot) bool {
 	return err == nil && !isControlledBy(j, s.Workload)
 }
 
-// cronJobFollows: until the status reports a run, its Job stays. With Replace, that report waits for
-// the deletion of the Jobs that still run.
+// cronJobFollows: until the status reports a run, its Job stays. With Replace, that report waits
+// for the deletion of the Jobs that still run.
 func cronJobFollows(at Snapshot, waiting, refused plan.Action) bool {
 	deletesRunningJob := func(a plan.Action) bool {
 		return slices.ContainsFunc(All[*batchv1.Job](at), func(j *batchv1.Job) bool { return plan.Targets(j, a) && ending(j) == "" })

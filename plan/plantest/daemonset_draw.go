@@ -163,7 +163,8 @@ func drawNode(t *rapid.T, name string) *corev1.Node {
 	return node
 }
 
-// drawRevision draws a revision of the template with one of three images. Its notes may differ, too.
+// drawRevision draws a revision of the template with one of three images. Its notes may differ,
+// too.
 func drawRevision(t *rapid.T, name string, owner metav1.OwnerReference, template corev1.PodTemplateSpec) *appsv1.ControllerRevision {
 	held := template.DeepCopy()
 	held.Spec.Containers[0].Image = Pick(t, "image", template.Spec.Containers[0].Image, "web:old", "web:older")

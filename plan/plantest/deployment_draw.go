@@ -289,8 +289,8 @@ func drawRollout(t *rapid.T, at Snapshot) Snapshot {
 	return NewSnapshot(policy, d, others...)
 }
 
-// countInStatus lets the status of a Deployment count the pods of its ReplicaSets. So a plan sees no
-// progress, and the deadline decides.
+// countInStatus lets the status of a Deployment count the pods of its ReplicaSets. So a plan sees
+// no progress, and the deadline decides.
 func countInStatus(d *appsv1.Deployment, objects []plan.Object) {
 	status := &d.Status
 	status.Replicas, status.UpdatedReplicas, status.ReadyReplicas, status.AvailableReplicas = 0, 0, 0, 0

@@ -84,8 +84,8 @@ func atMostTwo(kind workloads.Kind) workloads.Kind {
 	return kind
 }
 
-// The Scope finds the mechanical bugs of a wrapper. A rule of your own says what the wrapper is meant
-// to do. In a test, pass the Scope to CheckHistories and Fuzz, and its Subject to CheckRules.
+// The Scope finds the mechanical bugs of a wrapper. A rule of your own says what the wrapper is
+// meant to do. In a test, pass the Scope to CheckHistories and Fuzz, and its Subject to CheckRules.
 func ExampleWrapperScope() {
 	doesNothing := func(kind workloads.Kind) workloads.Kind { return kind }
 	for _, wrapper := range []func(workloads.Kind) workloads.Kind{atMostTwo, doesNothing} {

@@ -20,8 +20,8 @@ import (
 
 // Jobs returns the Subject for package job.
 //
-// Start has the Job train, with a parallelism of 2, 2 completions and a backoffLimit of 1. The Edits
-// set the parallelism to 1, suspend the Job, and resume it.
+// Start has the Job train, with a parallelism of 2, 2 completions and a backoffLimit of 1. The
+// Edits set the parallelism to 1, suspend the Job, and resume it.
 func Jobs() Subject {
 	return Subject{
 		Kind:     WithPolicy(workloads.Job),

@@ -51,7 +51,8 @@ var shrinking struct {
 	failures atomic.Int64 // of all checks so far
 }
 
-// shrinkTime is how long a failure may be made smaller: 3 seconds, unless the user has set the time.
+// shrinkTime is how long a failure may be made smaller: 3 seconds, unless the user has set the
+// time.
 func shrinkTime(t *testing.T) time.Duration {
 	shrinking.Lock()
 	defer shrinking.Unlock()

@@ -50,7 +50,8 @@ type Scope struct {
 }
 
 // WrapperScope returns the Scope that tests a wrapper around the built-in planner of s. Its Subject
-// is Wrap(Strict(s), wrapper). It has all faults, and a budget of five faults, edits, lags and ticks.
+// is Wrap(Strict(s), wrapper). It has all faults, and a budget of five faults, edits, lags and
+// ticks.
 //
 // That finds mechanical bugs. Add a rule that says what the wrapper is meant to do, as Always, Step
 // or Goal. [Wrap] judges the bounds by the spec that the wrapper shows. To hold the wrapper to the

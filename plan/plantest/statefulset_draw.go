@@ -130,8 +130,8 @@ func drawStatefulSet(t *rapid.T, management appsv1.PodManagementPolicyType) Snap
 	return NewSnapshot(policy, sts, others...)
 }
 
-// drawStorage draws the claim templates. The pod template may have a volume, too. If a claim template
-// has the same name, the claim replaces that volume.
+// drawStorage draws the claim templates. The pod template may have a volume, too. If a claim
+// template has the same name, the claim replaces that volume.
 func drawStorage(t *rapid.T, spec *appsv1.StatefulSetSpec) {
 	for _, name := range []string{"data", "log"}[:Pick(t, "claim templates", 0, 1, 1, 2)] {
 		template := claimTemplate(name)

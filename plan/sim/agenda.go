@@ -17,8 +17,8 @@ import (
 
 // When you change the simulation, a step must cost only what it changes. A component looks at its
 // objects with visit or unsettled, and says which of them are settled. If its answer for an object
-// depends on other objects, add a function to this file that puts the object back on the agenda. The
-// order of the writes must stay, since saved sessions contain generated names. "go test
+// depends on other objects, add a function to this file that puts the object back on the agenda.
+// The order of the writes must stay, since saved sessions contain generated names. "go test
 // ./internal/promise" checks that.
 
 // agenda has the objects that a component has to look at, by kind. An object leaves the agenda when

@@ -89,7 +89,8 @@ func (r recordedRollout) check(t *testing.T) {
 	case r.Cause != "" && (explained.IsZero() || explained.Sub(failed) > 30*time.Second):
 		t.Errorf("the first failure is at %s, and the cause shows at %s", failed, explained)
 	}
-	// The recording has a moment every five seconds, and a pod fails up to 35 seconds after its creation.
+	// The recording has a moment every five seconds, and a pod fails up to 35 seconds after its
+	// creation.
 	earliest, latest := 80*time.Second, 125*time.Second
 	if r.Cause == reasons.ImageNotFound {
 		earliest, latest = 0, 5*time.Second

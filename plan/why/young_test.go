@@ -190,8 +190,8 @@ func TestRunsThatAreAlwaysYoung(t *testing.T) {
 	}
 }
 
-// TestYoungCrashBesideAReboot: the crash will need a person, and the node may come back. So the crash
-// comes first, also under steering.
+// TestYoungCrashBesideAReboot: the crash will need a person, and the node may come back. So the
+// crash comes first, also under steering.
 func TestYoungCrashBesideAReboot(t *testing.T) {
 	w := after(t, "DaemonSet", "crashing image, a node dies")
 	w.Advance(90 * time.Second)

@@ -15,10 +15,10 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// To add a policy, add a field to the Policy of the planner, with a JSON name and a comparable type.
-// The annotation, --policy and all hosts then know it. Validate it in the planner's validate.go
-// under the path "policy.", put its edge cases into the comment of the field, and add a row to
-// docs/policies.md.
+// To add a policy, add a field to the Policy of the planner, with a JSON name and a comparable
+// type. The annotation, --policy and all hosts then know it. Validate it in the planner's
+// validate.go under the path "policy.", put its edge cases into the comment of the field, and add a
+// row to docs/policies.md.
 //
 // If the policy stops a rollout, return a Wait and set a condition, since "why" may not know the
 // policy. If it protects pods, add it to the function cautious in annotation.go. If a policy of

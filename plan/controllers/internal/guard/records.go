@@ -30,8 +30,8 @@ func recordedPartition(revision *appsv1.ControllerRevision) int32 {
 	return int32(partition)
 }
 
-// isStopped reports whether a workload was scaled to 0, and has not started since. Its data may have
-// been migrated meanwhile, so the old template must not start.
+// isStopped reports whether a workload was scaled to 0, and has not started since. Its data may
+// have been migrated meanwhile, so the old template must not start.
 func isStopped(workload plan.Object, observed workloads.Observed) bool {
 	newest := revisionWithRecords(workload, observed)
 	if newest == nil || newest.GetAnnotations()[stoppedAnnotation] == "" {
