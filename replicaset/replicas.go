@@ -49,7 +49,8 @@ func deleteSurplus(rs replicaSet, found observedPods, observed Observed) plan.Re
 	victims = plan.RetryLast(victims, observed.Undone, plan.Targets)
 
 	var deletes []plan.Action
-	reason := fmt.Sprintf("%s, %s desired", text.Phrase(len(found.active), "pod exists", "pods exist"), text.Phrase(rs.replicas, "is", "are"))
+	exist := text.Phrase(len(found.active), "pod exists", "pods exist")
+	reason := fmt.Sprintf("%s, %s desired", exist, text.Phrase(rs.replicas, "is", "are"))
 	for _, pod := range victims[:min(count, rs.burst)] {
 		deletion := pods.Delete(pod, reason)
 		// The pod may match Keep by now. With a resourceVersion, the API server does not delete a

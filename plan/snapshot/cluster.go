@@ -220,5 +220,6 @@ func (c *Cluster) Incomplete(workload plan.Object) error {
 	if counted == 0 || c.Knows(kind) && len(c.List(kind, workload.GetNamespace())) > 0 {
 		return nil
 	}
-	return fmt.Errorf("the status reports %s, but the input contains no %ss: add %s to kubectl get", text.Count(counted, "pod"), kind, resource)
+	return fmt.Errorf("the status reports %s, but the input contains no %ss: add %s to kubectl get",
+		text.Count(counted, "pod"), kind, resource)
 }

@@ -132,7 +132,8 @@ func checkReplicas(p *change) (found finding.List) {
 		case !isSet && m.Write.Previous != nil && world.ValueAt(m.Write.Previous, "spec.replicas") == nil:
 			continue // the tool creates or replaces the workload in every release
 		case scaler != nil:
-			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %s to %d, until %s scales it again",
+			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref,
+				"%s, so the workload scales down from %s to %d, until %s scales it again",
 				cause, text.Count(before, "pod"), after, scaler.Ref)
 		case !isSet:
 			found.Add(finding.Warning, reasons.ReplicasReset, m.Ref, "%s, so the workload scales down from %s to %d",
