@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -71,6 +72,10 @@ func drawCronJob(t *rapid.T) Snapshot {
 	for i := range rapid.IntRange(0, 6).Draw(t, "jobs") {
 		j := drawTick(t, i, c, owner)
 		if slices.ContainsFunc(others, func(other plan.Object) bool { return other.GetName() == j.Name }) {
+			continue
+		}
+		// The next run of an interval may be later in this minute, and its Job cannot exist yet.
+		if strings.HasPrefix(c.Spec.Schedule, "@every ") && j.Name == jobOf(Epoch) {
 			continue
 		}
 		others = append(others, j)
