@@ -78,7 +78,7 @@ func encodeRemembered(observed workloads.Observed) []byte {
 	var data []byte
 	for _, value := range values {
 		message, isProtobuf := value.(interface{ Marshal() ([]byte, error) })
-		// A type that only embeds a type of Kubernetes has the method, too, but not for its own fields.
+		// A type that embeds a type of Kubernetes has the method, which leaves out its own fields.
 		if v := reflect.ValueOf(value); isProtobuf && v.Kind() == reflect.Pointer && !v.IsNil() && isOfKubernetes(v.Type().Elem()) {
 			encoded, _ := message.Marshal()
 			data = append(data, encoded...)

@@ -137,7 +137,7 @@ func report(methods []*method, kindOf map[string]string) {
 		row("geometric mean of "+group, func(m *method) string {
 			sum := 0.0
 			for _, situation := range groups[group] {
-				// Half a find is added, so that a zero has a logarithm. That draws each ratio toward 1.
+				// Half a find gives a zero a logarithm. That draws each ratio toward 1.
 				sum += math.Log((float64(m.finds[situation]) + 0.5) / m.cpu[kindOf[situation]].Minutes())
 			}
 			return fmt.Sprintf("%.1f", math.Exp(sum/float64(len(groups[group]))))
