@@ -384,7 +384,8 @@ func daemonSetGoal(s Snapshot) error {
 
 // daemonSetActionFollows: the pods of a template come once its revision exists. A revision stays as
 // long as it has pods. An updated pod starts beside an old one once no other pod is on the node, and
-// only then the old one goes.
+// only then the old one goes. With IgnoreDownNodes, a node that is down counts against
+// maxUnavailable for as long as it has an updated pod.
 func daemonSetActionFollows(at Snapshot, waiting, refused plan.Action) bool {
 	if _, deletes := refused.(plan.Delete); !deletes {
 		return refused.Target().Kind == "ControllerRevision" && waiting.Target().Kind == "Pod"
@@ -396,7 +397,16 @@ func daemonSetActionFollows(at Snapshot, waiting, refused plan.Action) bool {
 		}
 		return nodeOf(pod.(*corev1.Pod))
 	}
-	return refused.Target().Kind == "Pod" && (waiting.Target().Kind == "ControllerRevision" || node(waiting) == node(refused))
+	if refused.Target().Kind != "Pod" {
+		return false
+	}
+	if waiting.Target().Kind == "ControllerRevision" || node(waiting) == node(refused) {
+		return true
+	}
+	p := observeDaemonPlan(at, workloads.Result{})
+	n := p.node(node(refused))
+	isRefusedUpdate := func(pod *corev1.Pod) bool { return plan.Targets(pod, refused) && p.isUpdated(pod) }
+	return p.policy.IgnoreDownNodes && n.isDown && slices.ContainsFunc(n.own, isRefusedUpdate)
 }
 
 // becomesAvailable reports whether a pod becomes available at this very instant. The planner always
