@@ -26,7 +26,7 @@ func hibernateScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope 
 	builtIn := plantest.ReplicaSets()
 	scope := plantest.WrapperScope(builtIn, wrapper)
 
-	// Nothing has the annotation by itself. So switch the wrapper on in drawn clusters, and by edits.
+	// No random cluster has the annotation. So add it there, and by edits.
 	draw := scope.Draw
 	scope.Draw = func(t *rapid.T) plantest.Snapshot {
 		at := draw(t)
