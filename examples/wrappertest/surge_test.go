@@ -28,7 +28,10 @@ func TestHistories(t *testing.T)  { plantest.CheckHistories(t, surgeScope(smallS
 func FuzzSmallSurge(f *testing.F) { plantest.Fuzz(f, surgeScope(smallSurge)) }
 
 func editMaxSurge(value string) plantest.Edit {
-	return plantest.EditOf("set maxSurge to "+value, "web", func(d *appsv1.Deployment) { setMaxSurge(d, intstr.Parse(value)) })
+	return plantest.EditOf("set maxSurge to "+value, "web", func(d *appsv1.Deployment) {
+		d.Spec.Strategy.RollingUpdate = nil // a drawn maxUnavailable of 0 would be invalid with a maxSurge of 0
+		setMaxSurge(d, intstr.Parse(value))
+	})
 }
 
 type step = func(before, after plantest.Snapshot) error

@@ -42,14 +42,28 @@ func (s Subject) withEdits() Subject {
 		for _, edit := range s.Edits {
 			for _, current := range edit.targets(at.Server) {
 				if Rarely(t, "edit", 3) {
-					storeEdit(&at.Server, current, edit.tryOn(current))
-					at = at.refresh()
+					at = s.wrapped.afterEdit(at, current, edit.tryOn(current))
 				}
 			}
 		}
 		return s.wrapped.afterItsObjects(at)
 	}
 	return s
+}
+
+// afterEdit stores an edited object, unless that makes the snapshot invalid for the planner. An
+// edit that is valid for Start may not fit a drawn spec: maxSurge and maxUnavailable may not both
+// be 0.
+func (w wrapped) afterEdit(at Snapshot, current, edited plan.Object) Snapshot {
+	after := at
+	storeEdit(&after.Server, current, edited)
+	after = after.refresh()
+	if after.Workload != nil {
+		if _, err := w.Plan(after); err != nil {
+			return at
+		}
+	}
+	return after
 }
 
 // tryOn returns an edited copy of a drawn object. An edit may be written for Start alone, and panic
