@@ -1,0 +1,59 @@
+package plantest_test
+
+import (
+	"fmt"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// Four ReplicaSets of one pod share two pods. Each share is rounded up, and only one ReplicaSet
+// makes up for that.
+func TestOrderAllowsSharesThatAreRoundedUp(t *testing.T) {
+	subject := plantest.Strict(plantest.Deployments())
+	d := subject.Start[0].(*appsv1.Deployment).DeepCopy()
+	d.UID, d.Spec.Replicas = "uid-of-web", new(int32(1))
+	owner := *metav1.NewControllerRef(d, appsv1.SchemeGroupVersion.WithKind("Deployment"))
+	var sets []plan.Object
+	for i := range 4 {
+		d.Spec.Template.Spec.Containers[0].Image = fmt.Sprint("web:", i)
+		sets = append(sets, &appsv1.ReplicaSet{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace: d.Namespace, Name: fmt.Sprint("web-", i), Labels: d.Spec.Template.Labels,
+				OwnerReferences: []metav1.OwnerReference{owner},
+				Annotations: map[string]string{
+					"deployment.kubernetes.io/revision":         fmt.Sprint(i + 1),
+					"deployment.kubernetes.io/desired-replicas": "3",
+					"deployment.kubernetes.io/max-replicas":     "4",
+				},
+			},
+			Spec:   appsv1.ReplicaSetSpec{Replicas: new(int32(1)), Selector: d.Spec.Selector, Template: *d.Spec.Template.DeepCopy()},
+			Status: appsv1.ReplicaSetStatus{Replicas: 1, ReadyReplicas: 1, AvailableReplicas: 1},
+		})
+	}
+	at := plantest.NewSnapshot(nil, d, sets...)
+	result, err := subject.Plan(at)
+	if err == nil {
+		err = subject.Order(at, result)
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestRulesSkipAnEditThatDoesNotFit(t *testing.T) {
+	subject := plantest.Wrap(plantest.Deployments(), func(kind workloads.Kind) workloads.Kind { return kind })
+	subject.Edits = []plantest.Edit{plantest.EditOf("set maxSurge to 0", "web", func(d *appsv1.Deployment) {
+		d.Spec.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0)) // a drawn maxUnavailable may be 0, too
+	})}
+	if plannertest.Finds(plantest.Rules(subject)[0], 300) {
+		t.Error("a wrapper that does nothing fails")
+	}
+}
