@@ -17,7 +17,7 @@ difference: |
   - CronJob tick status.active[tick-29539440].uid: *
   - CronJob tick status.lastScheduleTime: 2026-03-01T12:00:00Z
   - breaks a rule: guarantee Concurrency: tick-29539440 starts beside another Job, and concurrencyPolicy is Forbid
-  - breaks a rule: guarantee Schedule: the run of 2026-03-01 12:00:00 +0000 UTC starts, and it may not
+  - breaks a rule: guarantee Schedule: the run of 2026-03-01 12:00:00 +0000 UTC starts, although it is not due, is too late, is suspended, or is forbidden
   - create Job tick-29539440
   - create Pod tick-29539440-*
   + event Normal JobAlreadyActive: Not starting job because prior execution is running and concurrency policy is Forbid

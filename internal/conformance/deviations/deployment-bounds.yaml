@@ -8,7 +8,7 @@ explains:
   '[-+] event Normal ScalingReplicaSet: .*|[-+] Deployment \S+ status.conditions\[Available\].last(Transition|Update)Time: .*|[-+] (?:Deployment|ReplicaSet) \S+ metadata.annotations.deployment.kubernetes.io/revision: .*': ['breaks a rule: .*|ReplicaSet \S+ metadata.deletionTimestamp: .*']
   '[-+] Deployment \S+ status.conditions\[Progressing\].message: ReplicaSet .* has successfully progressed\.': ['ReplicaSet \S+ metadata.deletionTimestamp: .*']
 difference: |
-  - breaks a rule: guarantee MaxUnavailable: 1 available pods stay, 3 before, and D - U is 2
+  - breaks a rule: guarantee MaxUnavailable: the number of available pods falls from 3 to 1, and replicas - maxUnavailable is 2
   + event Normal ScalingReplicaSet: Scaled down replica set web-2 from 1 to 0
   - event Normal ScalingReplicaSet: Scaled down replica set web-2 from 2 to 0
   + event Normal ScalingReplicaSet: Scaled down replica set web-2 from 2 to 1
