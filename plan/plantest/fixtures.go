@@ -2,7 +2,6 @@ package plantest
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -97,7 +96,6 @@ func revisionOf(
 
 func start(pod *corev1.Pod, node string, now time.Time) {
 	pod.Spec.NodeName, pod.Status.Phase = node, corev1.PodRunning
-	pod.Status.Conditions = slices.DeleteFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodScheduled })
 	if pod.Status.StartTime == nil {
 		pod.Status.StartTime = new(seconds(now))
 	}
