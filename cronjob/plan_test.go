@@ -134,7 +134,9 @@ func TestPlan(t *testing.T) {
 		{name: "Jobs that are being deleted are not in the history", cronJob: hello(history(0, 1)), now: "10:04:00", jobs: jobs(job("10:00:00", failed), job("09:55:00", failed, deleting)),
 			want: []string{next("10:05:00")}},
 		{name: "a suspended CronJob cleans up", cronJob: hello(history(0, 0), suspended), now: "10:05:00", jobs: jobs(job("10:00:00", failed)),
-			want: []string{remove("10:00:00", "1 failed Job exists, and the history keeps 0"), "blocked: set spec.suspend to false to go on"}},
+			want: []string{
+				remove("10:00:00", "1 failed Job exists, and the history keeps 0"), "blocked: set spec.suspend to false to go on",
+			}},
 
 		// Refusals.
 		{name: "a refused creation is tried again", cronJob: hello(), now: "10:05:01", undone: []plan.Undone{{Action: creation, Refusal: quota}}, want: []string{create("10:05:00"), next("10:10:00")}},

@@ -60,7 +60,8 @@ func TestPlan(t *testing.T) {
 		{name: "while it is being deleted it is only reported on", rs: web(5, being), pods: pods(pod("a", relabel), pod("b", orphan), pod("c")),
 			want: []string{"wait: the ReplicaSet is being deleted"}},
 		{name: "pods of a kind of one's own", rs: web(0, func(rs *appsv1.ReplicaSet) { rs.APIVersion, rs.Kind = "example.com/v1", "Fleet" }),
-			pods: pods(pod("a"), pod("b", func(p *corev1.Pod) { p.OwnerReferences[0].Kind = "Fleet" })), want: []string{"delete Pod default/b: 1 pod exists, 0 are desired"}},
+			pods: pods(pod("a"), pod("b", func(p *corev1.Pod) { p.OwnerReferences[0].Kind = "Fleet" })),
+			want: []string{"delete Pod default/b: 1 pod exists, 0 are desired"}},
 		{name: "pods that are not ready are waited for", rs: web(2), pods: pods(pod("a"), pod("b", unready)),
 			want: []string{"wait: 1 of 2 pods are ready"}},
 

@@ -59,7 +59,9 @@ func (m *model) pods(at state) (events []event) {
 		case !isReady(pod) && node != "":
 			becomes("pod becomes ready", Budget{}, func(pod *corev1.Pod) { start(pod, node, at.now) })
 		case node == "" && requiredNode(pod) == "" && len(pod.Status.Conditions) == 0:
-			becomes("the scheduler finds no node for pod", Budget{}, func(pod *corev1.Pod) { pod.Status.Conditions = unschedulable(at, pod) })
+			becomes("the scheduler finds no node for pod", Budget{}, func(pod *corev1.Pod) {
+				pod.Status.Conditions = unschedulable(at, pod)
+			})
 		case m.mayBeEvicted(at, pod):
 			happens("the drain evicts pod", Budget{}, func(server *apiserver.Server) {
 				_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{})
