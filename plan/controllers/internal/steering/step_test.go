@@ -25,6 +25,10 @@ import (
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
+// readySince is fixed, because a cache and its API server are two stores. With two times, their pods
+// would seem to have restarted. It is an hour before virtual time begins.
+var readySince = metav1.Date(1999, time.December, 31, 23, 0, 0, 0, time.UTC)
+
 // storeOf returns a store with the StatefulSet db, and a pod for each letter: o is old, n is new,
 // L is the old leader, and - is missing.
 func storeOf(letters string) client.WithWatch {
@@ -53,7 +57,7 @@ func storeOf(letters string) client.WithWatch {
 		}}
 		pod.Status.Phase = corev1.PodRunning
 		pod.Status.Conditions = []corev1.PodCondition{
-			{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(time.Now().Add(-time.Hour))},
+			{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: readySince},
 		}
 		store.WithObjects(pod)
 	}
