@@ -4,15 +4,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -132,9 +128,6 @@ func (k kind) draw(t *rapid.T) snapshot {
 	if !isAccepted(at.Workload) {
 		t.Skip("an API server refuses the workload")
 	}
-	if hasDeviationWithoutExample(at) {
-		t.Skip("DEVIATIONS.md lists this difference, and no row can explain it")
-	}
 	if err := at.Server.Load(at.Workload); err != nil {
 		t.Fatal(err)
 	}
@@ -150,27 +143,6 @@ func (k kind) draw(t *rapid.T) snapshot {
 		at.refuses = "create " + k.creates
 	}
 	return at
-}
-
-// hasDeviationWithoutExample finds the drawn situations of the table "Differences without an
-// example".
-func hasDeviationWithoutExample(at snapshot) bool {
-	switch workload := at.Workload.(type) {
-	case *appsv1.DaemonSet:
-		rolling := workload.Spec.UpdateStrategy.RollingUpdate
-		surges := rolling != nil && rolling.MaxSurge != nil && !strings.HasPrefix(rolling.MaxSurge.String(), "0")
-		return surges && workload.Annotations[appsv1.DeprecatedTemplateGeneration] != ""
-	case *appsv1.StatefulSet:
-		isFormerSet := func(owner metav1.OwnerReference) bool {
-			return owner.Kind == "StatefulSet" && owner.Name == workload.Name && owner.UID != workload.UID
-		}
-		return slices.ContainsFunc(at.List("PersistentVolumeClaim"), func(claim plan.Object) bool {
-			return slices.ContainsFunc(claim.GetOwnerReferences(), isFormerSet)
-		})
-	case *batchv1.CronJob:
-		return strings.HasPrefix(workload.Spec.Schedule, "@every ") && workload.Spec.StartingDeadlineSeconds != nil
-	}
-	return false
 }
 
 // isAccepted reports whether an API server accepts such a workload.

@@ -84,10 +84,15 @@ func deploymentFacts(at snapshot, c comparison) (facts []string) {
 		facts = append(facts, "the progress deadline has passed")
 	}
 	total := int32(0)
-	isScaled := map[bool]bool{}
+	isScaled, revisions := map[bool]bool{}, map[int32]bool{}
 	for _, obj := range at.List("ReplicaSet") {
 		rs := obj.(*appsv1.ReplicaSet)
 		total += *rs.Spec.Replicas
+		revision, _ := recorded(rs, "revision")
+		if revisions[revision] {
+			facts = append(facts, "two ReplicaSets have the same revision")
+		}
+		revisions[revision] = true
 		if desired, ok := recorded(rs, "desired-replicas"); ok && *rs.Spec.Replicas > 0 {
 			isScaled[desired == *d.Spec.Replicas] = true
 		}
@@ -102,6 +107,9 @@ func deploymentFacts(at snapshot, c comparison) (facts []string) {
 		}
 		if _, ok := recorded(rs, "desired-replicas"); !ok {
 			facts = append(facts, rs.Name+" does not record desired-replicas")
+			if *rs.Spec.Replicas == *d.Spec.Replicas {
+				facts = append(facts, "a ReplicaSet has as many pods as the Deployment, and does not record that")
+			}
 		}
 		if limit, _ := recorded(rs, "max-replicas"); *rs.Spec.Replicas > 0 && total > limit {
 			facts = append(facts, "all ReplicaSets are larger than max-replicas of "+rs.Name)

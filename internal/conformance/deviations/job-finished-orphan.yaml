@@ -5,7 +5,7 @@ why: Each pod must be counted once.
 explains:
   '- Pod (\S+) metadata.finalizers.*: batch.kubernetes.io/job-tracking': ['Pod ${1} has no controller']
   '- event Warning TooManySucceededPods.*': ['breaks a rule: .* pods have succeeded.*']
-  '.*': ['Pod (\S+) has no finalizer of Jobs', 'Pod \S+ status.phase: Failed', 'Job \S+ spec.podFailurePolicy.rules.0..action: FailJob']
+  '.*': ['Pod (\S+) has no finalizer of Jobs', 'Pod \S+ status.phase: Failed', 'Job \S+ spec.podFailurePolicy.rules.\d+..action: FailJob']
   '. .*': ['breaks a rule: .* pods have succeeded.*', 'Pod \S+ has no controller']
 difference: |
   - Job train status.succeeded: 1

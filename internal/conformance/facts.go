@@ -1,0 +1,104 @@
+package conformance
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// factsOf are what happened when Kubernetes worked on the snapshot, the fields of all objects, and
+// what is odd about them, each in a line.
+func factsOf(at snapshot, c comparison) string {
+	facts := slices.Concat(c.kubernetes.history, deploymentFacts(at, c), cronJobFacts(at))
+	revisions := map[string]bool{} // by data
+	for _, kind := range at.Server.Kinds() {
+		for _, obj := range at.Server.List(kind, "") {
+			name, fields := kind+" "+obj.GetName(), fields(obj)
+			for _, field := range slices.Sorted(maps.Keys(fields)) {
+				facts = append(facts, fmt.Sprintf("%s %s: %s", name, field, fields[field]))
+			}
+			_, err := at.Server.Get(plan.Ref{Kind: "Node", Name: fields["spec.nodeName"]})
+			if kind == "Pod" && fields["spec.nodeName"] != "" && err != nil {
+				facts = append(facts, name+" is on a node that does not exist")
+			}
+			if sts, ok := at.Workload.(*appsv1.StatefulSet); ok && kind == "Pod" && isSurplus(sts, obj.GetName()) {
+				facts = append(facts, name+" is surplus")
+			}
+			if owner := metav1.GetControllerOf(obj); owner == nil || !exists(at, *owner) {
+				facts = append(facts, name+" has no controller")
+			}
+			generation := at.Workload.GetAnnotations()[appsv1.DeprecatedTemplateGeneration]
+			if kind == "Pod" && generation != "" && obj.GetLabels()["pod-template-generation"] == generation {
+				facts = append(facts, name+" has the current template generation")
+			}
+			if hasFormerOwner(obj, at.Workload) {
+				facts = append(facts, name+" belongs to an earlier workload of the same name")
+			}
+			if !slices.Contains(obj.GetFinalizers(), batchv1.JobTrackingFinalizer) {
+				facts = append(facts, name+" has no finalizer of Jobs")
+			}
+			if revision, ok := obj.(*appsv1.ControllerRevision); ok {
+				if revisions[string(revision.Data.Raw)] {
+					facts = append(facts, name+" holds the same as another")
+				}
+				revisions[string(revision.Data.Raw)] = true
+			}
+		}
+	}
+	return strings.Join(facts, "\n") + "\n"
+}
+
+func exists(at snapshot, owner metav1.OwnerReference) bool {
+	obj, err := at.Server.Get(plan.Ref{Kind: owner.Kind, Namespace: at.Workload.GetNamespace(), Name: owner.Name})
+	return err == nil && obj.GetUID() == owner.UID
+}
+
+func hasFormerOwner(obj, workload plan.Object) bool {
+	return slices.ContainsFunc(obj.GetOwnerReferences(), func(owner metav1.OwnerReference) bool {
+		return owner.Kind == plan.KindOf(workload).Kind && owner.Name == workload.GetName() && owner.UID != workload.GetUID()
+	})
+}
+
+// isSurplus reports whether the ordinal in the name of a pod is out of range.
+func isSurplus(sts *appsv1.StatefulSet, pod string) bool {
+	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod, sts.Name+"-"))
+	if sts.Spec.Ordinals != nil {
+		ordinal -= int(sts.Spec.Ordinals.Start)
+	}
+	return err == nil && (ordinal < 0 || ordinal >= int(*sts.Spec.Replicas))
+}
+
+// cronJobFacts are what only the rows of CronJobs need to know.
+func cronJobFacts(at snapshot) (facts []string) {
+	cronJob, isCronJob := at.Workload.(*batchv1.CronJob)
+	if !isCronJob {
+		return nil
+	}
+	last := cronJob.Status.LastScheduleTime
+	sinceLast := at.Now.Sub(cmp.Or(last, &cronJob.CreationTimestamp).Time)
+	if deadline := cronJob.Spec.StartingDeadlineSeconds; deadline != nil && sinceLast.Seconds() > float64(*deadline) {
+		facts = append(facts, "the last run is older than startingDeadlineSeconds")
+	}
+	for _, job := range at.Server.List("Job", "") {
+		run, err := time.Parse(time.RFC3339, job.GetAnnotations()[batchv1.CronJobScheduledTimestampAnnotation])
+		if err == nil && (last == nil || run.After(last.Time)) {
+			facts = append(facts, "Job "+job.GetName()+" is of a run that the status does not tell")
+		}
+		for _, listed := range cronJob.Status.Active {
+			if listed.Name == job.GetName() && listed.UID != job.GetUID() {
+				facts = append(facts, "status.active lists an earlier Job of the name "+listed.Name)
+			}
+		}
+	}
+	return facts
+}
