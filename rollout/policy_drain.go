@@ -101,5 +101,5 @@ func (goal *target) isStuck(d deployment, sets replicaSets) bool {
 
 // isOverdue reports whether the rollout has exceeded its deadline, or does so with this plan.
 func (goal *target) isOverdue(d deployment, sets replicaSets) bool {
-	return hasTimedOut(d.Status, sets.new) || hasTimedOut(calculateStatus(d, sets, *goal, plan.Undone{}), sets.new)
+	return d.isTimedOut(sets.new) || hasTimedOut(calculateStatus(d, sets, *goal, plan.Undone{}), sets.new)
 }

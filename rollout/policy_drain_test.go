@@ -2,6 +2,7 @@ package rollout_test
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"testing"
 	"time"
@@ -90,6 +91,22 @@ func TestSurgeOnDrain(t *testing.T) {
 			if got := summary(result.Actions); err != nil || got != test.want {
 				t.Errorf("%s: with SurgeOnDrain %t got %q, %v, want %q", test.name, isOn, got, err, test.want)
 			}
+		}
+	}
+}
+
+// The stored status says that the rollout has timed out. If the deadline was switched off since, the
+// plan must not depend on whether that status has been replaced yet.
+func TestDrainIgnoresATimeoutWithoutADeadline(t *testing.T) {
+	for deadline, want := range map[int32]string{600: "v2 1->0", math.MaxInt32: ""} {
+		d := web(2, limits(1, 0), progressing("ProgressDeadlineExceeded", time.Minute))
+		d.Status.Conditions[0].Message = `ReplicaSet "web-v2" has timed out progressing.`
+		d.Spec.ProgressDeadlineSeconds = &deadline
+		old := set("v1 2/2/2")
+		observed := rollout.Observed{Now: now, ReplicaSets: sets(old, set("v2 1/0/0")), Leaving: []*corev1.Pod{unscheduled(old, time.Hour)}}
+		result, err := rollout.Plan(d, observed, rollout.Policy{SurgeOnDrain: true})
+		if got := summary(result.Actions); err != nil || got != want {
+			t.Errorf("with a deadline of %d seconds got %q, %v, want %q", deadline, got, err, want)
 		}
 	}
 }
