@@ -2,11 +2,15 @@ package plantest_test
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -55,5 +59,22 @@ func TestRulesSkipAnEditThatDoesNotFit(t *testing.T) {
 	})}
 	if plannertest.Finds(plantest.Rules(subject)[0], 300) {
 		t.Error("a wrapper that does nothing fails")
+	}
+}
+
+// The names of Jobs count minutes, and the next run of an interval may be later in this minute. A
+// planner would take a Job of that name for the run, at a time for which it has set no Wake.
+func TestNoJobIsDrawnForTheNextRunOfAnInterval(t *testing.T) {
+	name := fmt.Sprint("tick-", plantest.Epoch.Unix()/60)
+	drawn := map[bool]int{} // Jobs of this minute, by whether the schedule is an interval
+	snapshots := rapid.Custom(plantest.CronJobs().Draw)
+	for seed := range 300 {
+		at := snapshots.Example(seed)
+		if slices.ContainsFunc(at.List("Job"), func(job plan.Object) bool { return job.GetName() == name }) {
+			drawn[strings.HasPrefix(at.Workload.(*batchv1.CronJob).Spec.Schedule, "@every ")]++
+		}
+	}
+	if drawn[true] > 0 || drawn[false] == 0 {
+		t.Errorf("%s was drawn for %d intervals and %d other schedules, want it only for the others", name, drawn[true], drawn[false])
 	}
 }
