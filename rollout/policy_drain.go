@@ -73,7 +73,7 @@ func (goal *target) workingReplicaSet(sets replicaSets) *appsv1.ReplicaSet {
 
 // replaceUnavailable returns sizes in which the other ReplicaSets keep only their available pods,
 // and the working ReplicaSet has the rest. Otherwise new pods that never start would use up
-// maxSurge, and the drain would never end. A partition or an abort still goal.final the sizes.
+// maxSurge, and the drain would never end. A partition or an abort still limits the sizes.
 func (goal *target) replaceUnavailable(sets replicaSets, working *appsv1.ReplicaSet) sizes {
 	final := sizes{working: goal.pods}
 	for _, rs := range sets.all() {
