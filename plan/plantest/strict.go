@@ -16,8 +16,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// Strict makes the Subject of a built-in kind, such as [StatefulSets], check all that the package
-// of its planner documents:
+// Strict makes the Subject of a built-in kind, such as [StatefulSets], check more of what the
+// package of its planner documents:
 //
 //   - Order says which pods go first, and that a plan goes as far as the bounds allow. Unless
 //     the planner is behind [Wrap], it also says when Recreate has to go on, when a rollout may time
