@@ -1,11 +1,13 @@
 package why_test
 
 import (
+	"encoding/json"
 	"reflect"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
@@ -141,6 +143,26 @@ func TestAgeIsNotInTheCondition(t *testing.T) {
 	first, second := w.answerAfter(20*time.Second), w.answerAfter(time.Second)
 	if first.String() == second.String() || first.Condition("Ready", 1) != second.Condition("Ready", 1) {
 		t.Errorf("only the text for people should differ:\n%s\n%s", first, second)
+	}
+}
+
+// TestAnswerIsPlainData: users compare and store answers. An unexported field would make cmp.Diff
+// panic, and JSON would lose it.
+func TestAnswerIsPlainData(t *testing.T) {
+	answer := after(t, "Deployment", "needs an SSD").answerAfter(20 * time.Second)
+	data, err := json.Marshal(answer)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var stored why.Answer
+	if err := json.Unmarshal(data, &stored); err != nil {
+		t.Fatal(err)
+	}
+	if text := stored.String(); !strings.HasPrefix(text, "Blocked for 20s: ") || strings.Count(text, "Blocked") != 1 {
+		t.Errorf("want the age once, in the first line:\n%s", text)
+	}
+	if diff := cmp.Diff(answer, stored); diff != "" {
+		t.Errorf("JSON or String changes the answer:\n%s", diff)
 	}
 }
 
