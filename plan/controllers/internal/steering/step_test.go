@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -297,12 +296,12 @@ func TestSteerDeletesAPodThatIsWrittenOften(t *testing.T) {
 }
 
 func TestSteerAsksAgainIfTheCacheLacksARestart(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		clients := withCache("ooo", "ooo")
-		time.Sleep(time.Minute) // the cached pods are made later, so they became ready at another time
-		_, err := controllers.Steer(t.Context(), clients, heldLeader)
-		if remaining := remainingPods(t, clients.live); err != nil || remaining != "01" {
-			t.Errorf("pods %s remain (%v)", remaining, err)
-		}
-	})
+	clients, pod := withCache("ooo", "ooo"), &corev1.Pod{}
+	succeed(t, clients.live.Get(t.Context(), client.ObjectKey{Namespace: "shop", Name: "db-2"}, pod))
+	pod.Status.Conditions[0].LastTransitionTime.Time = readySince.Add(time.Minute)
+	succeed(t, clients.live.Status().Update(t.Context(), pod))
+	_, err := controllers.Steer(t.Context(), clients, heldLeader)
+	if remaining := remainingPods(t, clients.live); err != nil || remaining != "01" {
+		t.Errorf("pods %s remain (%v)", remaining, err)
+	}
 }
