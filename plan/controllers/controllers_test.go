@@ -306,14 +306,14 @@ func TestZone(t *testing.T) {
 	t.Parallel()
 	c := testenv.Start(t)
 	cronJob := c.Apply(t, strings.Replace(cronJob, "@every 1s", "0 0 * * *", 1))[0].(*batchv1.CronJob)
-	now := time.Now()
-	cronJob.Status.LastScheduleTime = &metav1.Time{Time: now.Add(-48 * time.Hour)}
+	cronJob.Status.LastScheduleTime = &metav1.Time{Time: time.Now().Add(-48 * time.Hour)}
 	if err := c.Status().Update(t.Context(), cronJob); err != nil {
 		t.Fatal(err)
 	}
 	c.Run(newManager(t, c.Config))
-	midnight := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, time.Local)
 	testenv.Eventually(t, func() string {
+		now := time.Now() // a day may begin during the test
+		midnight := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, time.Local)
 		if err := c.Get(t.Context(), client.ObjectKeyFromObject(cronJob), cronJob); err != nil {
 			return err.Error()
 		}
