@@ -182,11 +182,12 @@ spec:
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: server}]}}
 `
 
-// The pods of a custom resource that is planned as a Job have the finalizer of Jobs. They go when
-// the resource is deleted.
+// The pods of a custom resource that is planned as a Job have the finalizer of Jobs. A running pod
+// goes if the resource is deleted before the operator, as docs/embedding.md advises.
 func TestPodsOfDeletedResource(t *testing.T) {
 	t.Parallel()
 	c := testenv.Start(t)
+	c.AddNodes(1, images)
 	c.RunKubernetes("garbage-collector-controller")
 	mgr := emptyManager(t, c.Config)
 	controller := newController[*corev1.ReplicationController]()
@@ -202,7 +203,9 @@ func TestPodsOfDeletedResource(t *testing.T) {
 	c.Run(mgr)
 	resource := c.Apply(t, replicationController)[0]
 	testenv.Eventually(t, func() string {
-		if found := pods(t, c, "web"); len(found) != 1 || len(found[0].Finalizers) != 1 || found[0].OwnerReferences[0].Kind != "ReplicationController" {
+		found := pods(t, c, "web")
+		isRunning := len(found) == 1 && found[0].Status.Phase == corev1.PodRunning
+		if !isRunning || len(found[0].Finalizers) != 1 || found[0].OwnerReferences[0].Kind != "ReplicationController" {
 			return fmt.Sprintf("pods: %v", found)
 		}
 		return ""
