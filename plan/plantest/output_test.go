@@ -2,11 +2,13 @@ package plantest_test
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -124,32 +126,53 @@ func TestCounterexamples(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			// Each failure has to show before the timeout, without -rapid.shrinktime.
-			child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", "-test.timeout=20s")
-			child.Env = append(os.Environ(), "PLANTEST_FAIL="+name)
-			checkFailure(t, child, test.want...)
+			checkFailure(t, func() *exec.Cmd {
+				child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", "-test.timeout=20s")
+				child.Env = append(os.Environ(), "PLANTEST_FAIL="+name)
+				return child
+			}, test.want...)
 		})
 	}
 }
 
-// checkFailure runs a test that has to fail with a short output, and without any fault.
-func checkFailure(t *testing.T, child *exec.Cmd, want ...string) {
+// checkFailure runs a test that has to fail with a short output, and without any fault. Shrinking
+// and the timeout go by the clock. So a run is repeated if a busy machine has given it little CPU.
+func checkFailure(t *testing.T, command func() *exec.Cmd, want ...string) {
 	t.Helper()
-	data, err := child.CombinedOutput()
-	output := string(data)
-	t.Log(output)
+	const attempts = 30
+	for attempt := 1; ; attempt++ {
+		child, start := command(), time.Now()
+		output, err := child.CombinedOutput()
+		if _, hasFailed := errors.AsType[*exec.ExitError](err); !hasFailed {
+			t.Fatalf("the test does not fail (%v):\n%s", err, output)
+		}
+		t.Logf("%s", output)
+		if err = checkOutput(string(output), want); err == nil {
+			return
+		}
+		cpu := child.ProcessState.UserTime() + child.ProcessState.SystemTime()
+		if isStarved := cpu < time.Since(start)/2; !isStarved || attempt == attempts {
+			t.Fatal(err)
+		}
+	}
+}
+
+func checkOutput(output string, want []string) error {
+	var errs []error
 	for _, pattern := range want {
-		if err == nil || !regexp.MustCompile(pattern).MatchString(output) {
-			t.Errorf("the test does not fail with %q", pattern)
+		if !regexp.MustCompile(pattern).MatchString(output) {
+			errs = append(errs, fmt.Errorf("the test does not fail with %q", pattern))
 		}
 	}
 	if lines := strings.Count(output, "\n"); lines > 50 || len(output) > 5000 {
-		t.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output))
+		errs = append(errs, fmt.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output)))
 	}
 	for _, needless := range []string{"goroutine ", "[rapid] draw", "fault: ", "lag: ", "$ "} {
 		if strings.Contains(output, needless) {
-			t.Errorf("the output has %q", needless)
+			errs = append(errs, fmt.Errorf("the output has %q", needless))
 		}
 	}
+	return errors.Join(errs...)
 }
 
 // FuzzLatePanic fails on purpose, but not for the built-in inputs.
@@ -186,5 +209,6 @@ func TestFuzzFailure(t *testing.T) {
 		t.Fatalf("the fuzzer does not report the failure:\n%s", output)
 	}
 	name := string(saved[1])
-	checkFailure(t, run("-test.run="+name), `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
+	repeat := func() *exec.Cmd { return run("-test.run=" + name) }
+	checkFailure(t, repeat, `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
 }
