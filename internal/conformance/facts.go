@@ -11,15 +11,20 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/plantest"
 )
 
 // factsOf are what happened when Kubernetes worked on the snapshot, the fields of all objects, and
 // what is odd about them, each in a line.
 func factsOf(at snapshot, c comparison) string {
-	facts := slices.Concat(c.kubernetes.history, deploymentFacts(at, c), cronJobFacts(at))
+	facts := slices.Concat(c.kubernetes.history, deploymentFacts(at, c), daemonSetFacts(at), cronJobFacts(at))
+	if job, ok := at.Workload.(*batchv1.Job); ok && job.Status.Terminating == nil {
+		facts = append(facts, "the Job has no status.terminating")
+	}
 	revisions := map[string]bool{} // by data
 	for _, kind := range at.Server.Kinds() {
 		for _, obj := range at.Server.List(kind, "") {
@@ -36,10 +41,6 @@ func factsOf(at snapshot, c comparison) string {
 			}
 			if owner := metav1.GetControllerOf(obj); owner == nil || !exists(at, *owner) {
 				facts = append(facts, name+" has no controller")
-			}
-			generation := at.Workload.GetAnnotations()[appsv1.DeprecatedTemplateGeneration]
-			if kind == "Pod" && generation != "" && obj.GetLabels()["pod-template-generation"] == generation {
-				facts = append(facts, name+" has the current template generation")
 			}
 			if hasFormerOwner(obj, at.Workload) {
 				facts = append(facts, name+" belongs to an earlier workload of the same name")
@@ -76,6 +77,25 @@ func isSurplus(sts *appsv1.StatefulSet, pod string) bool {
 		ordinal -= int(sts.Spec.Ordinals.Start)
 	}
 	return err == nil && (ordinal < 0 || ordinal >= int(*sts.Spec.Replicas))
+}
+
+// daemonSetFacts are what only the rows of DaemonSets need to know.
+func daemonSetFacts(at snapshot) (facts []string) {
+	generation := at.Workload.GetAnnotations()[appsv1.DeprecatedTemplateGeneration]
+	if generation == "" {
+		return nil
+	}
+	isCurrent := func(pod *corev1.Pod) bool { return pod.Labels["pod-template-generation"] == generation }
+	pods, byNode := plantest.All[*corev1.Pod](at.Snapshot), map[string][]*corev1.Pod{}
+	for _, pod := range pods {
+		byNode[pod.Spec.NodeName] = append(byNode[pod.Spec.NodeName], pod)
+	}
+	for _, pod := range pods {
+		if onNode := byNode[pod.Spec.NodeName]; len(onNode) > 1 && slices.ContainsFunc(onNode, isCurrent) {
+			facts = append(facts, "Pod "+pod.Name+" is one of several on a node, and one of them has the current template generation")
+		}
+	}
+	return facts
 }
 
 // cronJobFacts are what only the rows of CronJobs need to know.

@@ -1,14 +1,15 @@
 title: A pod has the current template generation and another hash, with maxSurge
-kubernetes: The rolling update counts the pod as updated. The search for duplicates on its node counts it as old, and deletes it beside an older pod. The update then creates it again.
-ours: The pod counts as updated everywhere, and stays.
-why: The pod has the current template, so a replacement would be the same.
+risk: too few pods run
+kubernetes: The rolling update counts the pod as updated, but the search for duplicates counts it as old. If its node also has an old pod, the younger of the two is deleted, even if only that one is available.
+ours: The pod counts as updated everywhere. The old pod stays until the updated pod is available.
+why: The pod has the current template, and a surge keeps one available pod on the node.
 explains:
   '- (?:delete Pod|event Normal SuccessfulDelete: Deleted pod:) (\S+)':
     - 'DaemonSet web spec\.updateStrategy\.rollingUpdate\.maxSurge: [1-9].*'
-    - 'Pod ${1} has the current template generation'
-  '- (?:create Pod|event Normal SuccessfulCreate:) .*':
+    - 'Pod ${1} is one of several on a node, and one of them has the current template generation'
+  '- (?:create Pod|event Normal SuccessfulCreate:) .*|- breaks a rule: guarantee MaxUnavailable: .*|. DaemonSet web status.*':
     - 'DaemonSet web spec\.updateStrategy\.rollingUpdate\.maxSurge: [1-9].*'
-    - 'Pod \S+ has the current template generation'
+    - 'Pod \S+ is one of several on a node, and one of them has the current template generation'
     - 'delete Pod \S+'
 difference: |
   - create Pod web-*

@@ -1,10 +1,11 @@
 title: The revision annotation is not a number
-kubernetes: The ReplicaSet keeps the annotation, even if it is the new ReplicaSet, and the Deployment gets the same value. The age of the ReplicaSet decides when it is deleted from the history.
+kubernetes: The ReplicaSet keeps the annotation, even if it is the new ReplicaSet, and the Deployment gets the same value. The other annotations of the Deployment are not copied to it. The age of the ReplicaSet decides when it is deleted from the history.
 ours: The annotation counts as revision 0. The new ReplicaSet gets the next number. An old ReplicaSet with such an annotation is deleted first.
 why: The history has a clear order only if all revisions are numbers.
 explains:
   '[-+] Deployment \S+ status.conditions\[Progressing\].last(Transition|Update)Time: .*|[-+] (Deployment|ReplicaSet) \S+ metadata.annotations.deployment.kubernetes.io/revision.*|[-+] delete ReplicaSet .*': ['ReplicaSet \S+ metadata.annotations.deployment.kubernetes.io/revision: \D.*']
   '[+] event Warning ReplicaSetCreateError: .*': ['ReplicaSet \S+ metadata.annotations.deployment.kubernetes.io/revision: \D.*', 'ReplicaSet \S+ metadata.deletionTimestamp: .*', 'delete ReplicaSet .*']
+  '. ReplicaSet (\S+) metadata.annotations.*': ['ReplicaSet ${1} metadata.annotations.deployment.kubernetes.io/revision: \D.*']
 difference: |
   + Deployment web metadata.annotations.deployment.kubernetes.io/revision: 1
   - Deployment web metadata.annotations.deployment.kubernetes.io/revision: x
