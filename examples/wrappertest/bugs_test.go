@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
@@ -58,7 +59,7 @@ func TestMutantsOfIntent(t *testing.T) {
 		pod.Annotations[corev1.PodDeletionCost] = "-" + pod.Annotations[sessions]
 	})
 	keepsGeneration := plannertest.Misreading(func(ds *appsv1.DaemonSet) {
-		ds.Annotations[appsv1.DeprecatedTemplateGeneration] = "1"
+		metav1.SetMetaDataAnnotation(&ds.ObjectMeta, appsv1.DeprecatedTemplateGeneration, "1")
 	})
 	neverResumes := plannertest.Misreading(func(d *appsv1.Deployment) { d.Spec.Paused = true })
 	beginsLate := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
