@@ -114,7 +114,10 @@ func (s Snapshot) flatten(at []string, value any) (words []string) {
 			isOfTemplate := key == "metadata" && len(at) > 0
 			if hasLabels {
 				words = append(words, shortPath(at)+"."+shortKey(key)+"="+s.relative(value[key]))
-			} else if !isOfTemplate && !slices.Contains(omittedFields, key) {
+			} else if isOfTemplate { // only a finalizer changes what becomes of the pods
+				metadata, _ := value[key].(map[string]any)
+				words = append(words, s.flatten([]string{"templateFinalizers"}, metadata["finalizers"])...)
+			} else if !slices.Contains(omittedFields, key) {
 				words = append(words, s.flatten(append(at, path.Base(key)), value[key])...)
 			}
 		}

@@ -19,11 +19,13 @@ func TestTextOfASnapshot(t *testing.T) {
 	pod.Annotations = map[string]string{corev1.PodDeletionCost: "5"}
 	pod.Spec.NodeSelector = map[string]string{"kind": "gpu"}
 	pod.Spec.Tolerations = append(pod.Spec.Tolerations, corev1.Toleration{Key: "dedicated"})
+	ds.Spec.Template.Finalizers = []string{"example.com/keep"}
 	text := plantest.NewSnapshot(nil, ds, pod).GoString()
 	words := " " + strings.Join(strings.Fields(text), " ") + " "
 	for _, want := range []string{
 		"labels.example.com/state=busy", "labels.other.io/state=idle", "labels.data=hot", "labels.drain=",
 		"annotations.pod-deletion-cost=5", "nodeSelector.kind=gpu", "tolerations.key=dedicated",
+		"templateFinalizers=example.com/keep",
 	} {
 		if !strings.Contains(words, " "+want+" ") {
 			t.Errorf("the text lacks %s:\n%s", want, text)
