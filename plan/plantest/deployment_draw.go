@@ -39,7 +39,7 @@ func drawDeployment(t *rapid.T) Snapshot {
 		},
 	}
 	if Rarely(t, "no revision", 6) {
-		d.Annotations = nil
+		d.Annotations = map[string]string{noteAnnotation: "a"} // the Draw of a user may add to this map
 	}
 	drawNotes(t, &d.ObjectMeta)
 	drawTemplateNotes(t, &d.Spec.Template.ObjectMeta)

@@ -1,6 +1,7 @@
 package plantest
 
 import (
+	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -49,12 +50,28 @@ func haveSameNotes(a, b *metav1.ObjectMeta) bool {
 		slices.Contains(a.Finalizers, keepFinalizer) == slices.Contains(b.Finalizers, keepFinalizer)
 }
 
-// drawSelector selects the pods of webTemplate, in either notation.
+// drawSelector selects the pods of webTemplate. It has matchLabels, since the Draw and the rules of
+// a user may rely on them.
 func drawSelector(t *rapid.T) *metav1.LabelSelector {
-	if !Rarely(t, "matchExpressions", 4) {
-		return selectApp("web")
+	if Rarely(t, "matchExpressions", 4) {
+		return selectWebTwice()
 	}
-	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
+	return selectApp("web")
+}
+
+// selectWebTwice selects these pods in both notations.
+func selectWebTwice() *metav1.LabelSelector {
+	selector := selectApp("web")
+	selector.MatchExpressions = []metav1.LabelSelectorRequirement{
 		{Key: "app", Operator: metav1.LabelSelectorOpIn, Values: []string{"web", "site"}},
-	}}
+	}
+	return selector
+}
+
+// drawExpressionsAlone mostly takes the matchLabels from selectWebTwice. The map stays, for the Draw
+// of a user.
+func drawExpressionsAlone(t *rapid.T, selector *metav1.LabelSelector) {
+	if reflect.DeepEqual(selector, selectWebTwice()) && !Rarely(t, "matchLabels, too", 4) {
+		clear(selector.MatchLabels)
+	}
 }

@@ -93,13 +93,14 @@ func shortensNames(workload plan.Object) bool {
 	return false
 }
 
+var longestName = strings.Repeat("w", validation.DNS1123SubdomainMaxLength)
+
 func withLongestName(at Snapshot) Snapshot {
-	short, long := at.Workload.GetName(), strings.Repeat("w", validation.DNS1123SubdomainMaxLength)
 	var others []plan.Object
 	for _, obj := range deepCopies(allObjects(at.Server)) {
 		for i, owner := range obj.GetOwnerReferences() {
-			if owner.Name == short {
-				obj.GetOwnerReferences()[i].Name = long
+			if owner.Name == at.Workload.GetName() {
+				obj.GetOwnerReferences()[i].Name = longestName
 			}
 		}
 		if obj.GetUID() != at.Workload.GetUID() {
@@ -107,9 +108,8 @@ func withLongestName(at Snapshot) Snapshot {
 		}
 	}
 	workload := generic.DeepCopy(at.Workload)
-	workload.SetName(long)
+	workload.SetName(longestName)
 	renamed := NewSnapshot(at.Policy, workload, others...)
 	renamed.Now, renamed.Memory = at.Now, at.Memory
-	renamed.isUnusual = true // edits and the rules of users name the workload
 	return renamed
 }

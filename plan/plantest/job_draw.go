@@ -15,6 +15,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
+const otherManager = "example.com/queue"
+
 // drawJob draws a Job at any point of its lifecycle, and up to six pods around it.
 func drawJob(t *rapid.T) Snapshot {
 	policy := job.Policy{Burst: Pick(t, "burst", 0, 0, 1, 2)}
@@ -38,7 +40,7 @@ func drawJob(t *rapid.T) Snapshot {
 		j.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: Pick(t, "variable", "MODE", indexVariable), Value: "7"}}
 	}
 	if Rarely(t, "managedBy", 8) {
-		j.Spec.ManagedBy = new(Pick(t, "manager", batchv1.JobControllerName, "example.com/queue"))
+		j.Spec.ManagedBy = new(Pick(t, "manager", batchv1.JobControllerName, otherManager))
 	}
 	podLabels := jobLabels(j)
 	if rapid.Bool().Draw(t, "manual selector") {
@@ -61,9 +63,7 @@ func jobSnapshot(t *rapid.T, policy any, j *batchv1.Job, pods []plan.Object) Sna
 	for _, pod := range pods {
 		drawEnd(t, pod.(*corev1.Pod))
 	}
-	at := NewSnapshot(policy, j, pods...)
-	at.isUnusual = isManagedElsewhere(j) // it never gets a pod
-	return at
+	return NewSnapshot(policy, j, pods...)
 }
 
 func drawJobPolicies(t *rapid.T, spec *batchv1.JobSpec) {

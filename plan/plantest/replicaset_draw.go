@@ -27,6 +27,9 @@ func drawReplicaSet(t *rapid.T) Snapshot {
 			Template:        webTemplate(),
 		},
 	}
+	if len(rs.Spec.Selector.MatchExpressions) > 0 {
+		rs.Spec.Selector.MatchLabels = nil
+	}
 	rs.Spec.Template.Spec.InitContainers = drawInitContainers(t)
 	drawNotes(t, &rs.ObjectMeta)
 	drawTemplateNotes(t, &rs.Spec.Template.ObjectMeta)

@@ -122,7 +122,7 @@ func (s Subject) checkInvalid(t *rapid.T) {
 		s.Invalid[mistake](&at)
 	}
 	result, err := s.Kind(at.Policy).Plan(at.Workload, workloads.Observed{Now: at.Now, List: list})
-	if !namesField(err, mistake) {
+	if !slices.ContainsFunc(fieldErrors(err), func(e *field.Error) bool { return e.Field == mistake }) {
 		t.Fatalf("%s is invalid, so Plan has to return a field.ErrorList as an aggregate that names it, but the error is: %v",
 			mistake, err)
 	}
@@ -131,13 +131,18 @@ func (s Subject) checkInvalid(t *rapid.T) {
 	}
 }
 
-// namesField reports whether the error is an Aggregate with a field.Error for the field.
-func namesField(err error, name string) bool {
+// fieldErrors returns each field.Error of an error that is an Aggregate.
+func fieldErrors(err error) (found []*field.Error) {
 	var many interface{ Errors() []error }
-	return errors.As(err, &many) && slices.ContainsFunc(many.Errors(), func(err error) bool {
-		var one *field.Error
-		return errors.As(err, &one) && one.Field == name
-	})
+	if !errors.As(err, &many) {
+		return nil
+	}
+	for _, err := range many.Errors() {
+		if one, isOfField := errors.AsType[*field.Error](err); isOfField {
+			found = append(found, one)
+		}
+	}
+	return found
 }
 
 func (s Subject) checkDefaults(t *rapid.T) {

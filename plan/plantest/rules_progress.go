@@ -33,7 +33,8 @@ func (s Subject) isSilent(t *rapid.T, at Snapshot) bool {
 
 // afterBeside returns the snapshot after the planners of Subject.Beside have done their work. A
 // Goal may be about the objects that they write. Then the planner under test is right to be silent
-// until they have acted, as a Deployment is if the status of its ReplicaSet is out of date.
+// until they have acted, as a Deployment is if the status of its ReplicaSet is out of date. The
+// pods of a workload that is being deleted are left to the garbage collector, so they go, too.
 func (s Subject) afterBeside(at Snapshot) Snapshot {
 	const maxRounds = 50 // these planners are not under test, so it is no failure if they go on
 	hosts := map[types.UID]*host.Workload{}
@@ -41,6 +42,9 @@ func (s Subject) afterBeside(at Snapshot) Snapshot {
 		version = at.Server.Version()
 		for _, kind := range s.Beside {
 			for _, workload := range at.Server.List(kind.Name, "") {
+				if workload.GetDeletionTimestamp() != nil {
+					deletePodsOf(workload, &at)
+				}
 				if hosts[workload.GetUID()] == nil {
 					hosts[workload.GetUID()] = &host.Workload{}
 				}
@@ -51,6 +55,12 @@ func (s Subject) afterBeside(at Snapshot) Snapshot {
 		}
 	}
 	return at.refresh()
+}
+
+func deletePodsOf(workload plan.Object, at *Snapshot) {
+	for _, pod := range ActivePods(Snapshot{Workload: workload, Server: at.Server}) {
+		_, _ = at.Server.Send(at.Now, plan.Delete{Object: plan.RefTo(pod)}) // the pod exists
+	}
 }
 
 // rest carries out plans until one is empty. It says what is left after too many of them.
@@ -77,10 +87,14 @@ func (s Subject) checkPlansEnd(t *rapid.T) {
 }
 
 // checkWake goes from rest to rest by the wake-ups. Before a wake-up the plan stays empty, to the
-// last nanosecond. At the wake-up there is work, unless the kind says that it may have none.
+// last nanosecond. At the wake-up there is work, unless the kind says that it may have none. An
+// edit may also switch on a wrapper that drops the work.
 func (s Subject) checkWake(t *rapid.T) {
 	at := s.Draw(t)
 	var w host.Workload
+	mayIdle := func(at Snapshot) bool {
+		return s.MayIdle != nil && s.MayIdle(at) || at.isEdited && s.wrapped.plannerHasWork(at)
+	}
 	for range 3 {
 		at, _ = s.rest(t, at, &w, nil)
 		at.Undone, at.Memory = w.Undone, w.Memory
@@ -104,7 +118,7 @@ func (s Subject) checkWake(t *rapid.T) {
 		}
 		asked := at
 		at.Now = result.Wake
-		if woken := s.mustPlan(t, at); woken.Empty() && (s.MayIdle == nil || !s.MayIdle(at)) {
+		if woken := s.mustPlan(t, at); woken.Empty() && !mayIdle(at) {
 			t.Fatalf("there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n"+
 				"At %s the plan is\n%s\nAt %s the plan is\n%s\n%#v", s.tellTime(asked), text(result), s.tellTime(at), text(woken), asked)
 		}

@@ -30,7 +30,8 @@ type Snapshot struct {
 	// controller has not counted them yet, so no other controller can know of them.
 	uncounted []plan.Ref
 
-	isUnusual bool // a plain rule of a user could fail here, so Wrap draws again
+	isEdited  bool // a rule has applied one of the Edits to the drawn snapshot
+	isOfTurn  bool // a host has planned it, so nobody changes its objects in place
 	isWrapped bool // the plan comes from a wrapper
 	isShown   bool // the snapshot is what the wrapper shows to its planner
 }

@@ -25,7 +25,8 @@ import (
 //   - Formulas has more bounds. Histories and the model checker check them, too.
 //   - Retries says that a refused action is tried again.
 //   - Half of the drawn snapshots are in the middle of an update or a scale-down. Some of these
-//     have orphans. In some snapshots, an object has the name that the planner needs.
+//     have orphans. In some snapshots, an object has the name that the planner needs. Without
+//     Wrap, the workload may also have a name of 253 characters, or no matchLabels.
 //
 // Without Strict, histories and the model checker accept every order that keeps the bounds. Call
 // Strict before you change the rules of the Subject. If your wrapper changes the order on purpose,
@@ -72,7 +73,11 @@ func Strict(s Subject) Subject {
 				at = withOrphans(t, at)
 			}
 		}
-		return s.withNameTrouble(t, at)
+		at = s.withNameTrouble(t, at)
+		if s.wrapped == nil {
+			drawExpressionsAlone(t, workloads.Selector(at.Workload))
+		}
+		return at
 	}
 	return s
 }

@@ -51,7 +51,10 @@ func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
 	s.Step, s.StaleStep = w.step(s.Step), w.step(s.StaleStep)
 	s.Formulas, s.Order = w.check(s.Formulas), withAdviceOnOrder(w.check(s.Order))
-	s.Goal = func(at Snapshot) error { return w.explain(at, w.Goal(w.shown(at))) }
+	s.Goal = func(at Snapshot) error {
+		shown := w.shown(at)
+		return explain(at, shown, w.Goal(shown))
+	}
 	s.MayIdle, s.wrapped = w.mayIdle, &w
 	if s.Follows != nil {
 		s.Follows = func(at Snapshot, waiting, refused plan.Action) bool { return w.Follows(w.shown(at), waiting, refused) }
@@ -146,7 +149,7 @@ func (w wrapped) step(step func(before, after Snapshot) error) func(before, afte
 	}
 	return func(before, after Snapshot) error {
 		shown := w.shown(before)
-		return w.explain(before, step(shown, withWrites(shown, before, after)))
+		return explain(before, shown, step(shown, withWrites(shown, before, after)))
 	}
 }
 
@@ -159,7 +162,7 @@ func (w wrapped) check(check planCheck) planCheck {
 		if !shown.isShown && result.Empty() {
 			return nil // the wrapper waits without asking the planner, and the Goal judges that
 		}
-		return w.explain(at, check(shown, result))
+		return explain(at, shown, check(shown, result))
 	}
 }
 
@@ -175,6 +178,12 @@ func (w wrapped) mayIdle(at Snapshot) bool {
 		return result, err
 	}
 	return !w.planThrough(at, withoutWake).Wake.IsZero()
+}
+
+// plannerHasWork reports whether the planner would write, for what the wrapper shows it.
+func (w wrapped) plannerHasWork(at Snapshot) bool {
+	result, _ := w.Plan(w.shown(at))
+	return !result.Empty()
 }
 
 // plannerHasFiniteTimer reports whether the planner waits for a time, such as the end of a

@@ -3,18 +3,21 @@ package plantest
 import (
 	"slices"
 
+	batchv1 "k8s.io/api/batch/v1"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // This file draws the snapshots for a wrapper.
 
 // draw adds the objects that only the wrapper observes, and may let up to a week pass.
 func (w wrapped) draw(t *rapid.T) Snapshot {
+	const attempts = 20 // the Draw of a user may know only such workloads
 	at := w.Draw(t)
-	for at.isUnusual {
+	for i := 0; i < attempts && isUnusual(at.Workload); i++ {
 		at = w.Draw(t)
 	}
 	for i, obj := range w.Start {
@@ -30,6 +33,16 @@ func (w wrapped) draw(t *rapid.T) Snapshot {
 	return at
 }
 
+// isUnusual reports whether a plain rule of a user could fail for a drawn workload. Such rules name
+// the workload, find its pods by matchLabels, and expect it to get pods.
+func isUnusual(workload plan.Object) bool {
+	if j, isJob := workload.(*batchv1.Job); isJob && generic.Deref(j.Spec.ManagedBy, "") == otherManager {
+		return true
+	}
+	selector := workloads.Selector(workload)
+	return workload.GetName() == longestName || selector != nil && selector.MatchLabels != nil && len(selector.MatchLabels) == 0
+}
+
 // withEdits returns the Subject whose snapshots have had some of the Edits, if it has a wrapper.
 // Only an edit can add the annotation or the label that switches the wrapper on.
 func (s Subject) withEdits() Subject {
@@ -42,7 +55,7 @@ func (s Subject) withEdits() Subject {
 		for _, edit := range s.Edits {
 			for _, current := range edit.targets(at.Server) {
 				if Rarely(t, "edit", 3) {
-					at = s.wrapped.afterEdit(at, current, edit.tryOn(current))
+					at = s.afterEdit(at, current, edit.tryOn(current))
 				}
 			}
 		}
@@ -51,17 +64,22 @@ func (s Subject) withEdits() Subject {
 	return s
 }
 
-// afterEdit stores an edited object, unless that makes the snapshot invalid for the planner. An
-// edit that is valid for Start may not fit a drawn spec: maxSurge and maxUnavailable may not both
-// be 0.
-func (w wrapped) afterEdit(at Snapshot, current, edited plan.Object) Snapshot {
+// afterEdit stores an edited object, unless that makes the snapshot invalid for the planner or for
+// the wrapper. An edit that is valid for Start may not fit a drawn spec: maxSurge and
+// maxUnavailable may not both be 0.
+func (s Subject) afterEdit(at Snapshot, current, edited plan.Object) Snapshot {
 	after := at
 	storeEdit(&after.Server, current, edited)
 	after = after.refresh()
-	if after.Workload != nil {
-		if _, err := w.Plan(after); err != nil {
-			return at
-		}
+	after.isEdited = true
+	if after.Workload == nil {
+		return after
+	}
+	if _, err := s.wrapped.Plan(after); err != nil {
+		return at
+	}
+	if _, err := s.Plan(after); len(fieldErrors(err)) > 0 { // the rule reports other errors
+		return at
 	}
 	return after
 }
