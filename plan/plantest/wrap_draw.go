@@ -7,8 +7,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // This file draws the snapshots for a wrapper.
@@ -34,13 +34,16 @@ func (w wrapped) draw(t *rapid.T) Snapshot {
 }
 
 // isUnusual reports whether a plain rule of a user could fail for a drawn workload. Such rules name
-// the workload, find its pods by matchLabels, and expect it to get pods.
+// the workload, and find its pods by matchLabels. They expect that it gets pods, and that a deleted
+// pod goes away.
 func isUnusual(workload plan.Object) bool {
 	if j, isJob := workload.(*batchv1.Job); isJob && generic.Deref(j.Spec.ManagedBy, "") == otherManager {
 		return true
 	}
-	selector := workloads.Selector(workload)
-	return workload.GetName() == longestName || selector != nil && selector.MatchLabels != nil && len(selector.MatchLabels) == 0
+	spec := objects.WorkloadOf(workload)
+	hasLostLabels := spec.Selector != nil && spec.Selector.MatchLabels != nil && len(spec.Selector.MatchLabels) == 0
+	holdsPods := spec.Template != nil && slices.Contains(spec.Template.Finalizers, keepFinalizer)
+	return workload.GetName() == longestName || hasLostLabels || holdsPods
 }
 
 // withEdits returns the Subject whose snapshots have had some of the Edits, if it has a wrapper.

@@ -75,6 +75,9 @@ func TestUnusualWorkloads(t *testing.T) {
 	}{
 		"the longest name": {plantest.DaemonSets(), func(w plan.Object) bool { return len(w.GetName()) == 253 }},
 		"no matchLabels":   {plantest.DaemonSets(), func(w plan.Object) bool { return len(workloads.Selector(w).MatchLabels) == 0 }},
+		"a finalizer in the template": {plantest.ReplicaSets(), func(w plan.Object) bool {
+			return len(w.(*appsv1.ReplicaSet).Spec.Template.Finalizers) > 0
+		}},
 		"another manager": {plantest.Jobs(), func(w plan.Object) bool {
 			manager := w.(*batchv1.Job).Spec.ManagedBy
 			return manager != nil && strings.HasPrefix(*manager, "example.com")
