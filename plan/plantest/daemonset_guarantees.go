@@ -200,6 +200,7 @@ func finishedDaemonPods(s Snapshot, result workloads.Result) error {
 		startsBackoff := slices.ContainsFunc(n.own, func(pod *corev1.Pod) bool {
 			return pod.Status.Phase == corev1.PodFailed && p.deleted[pod.UID]
 		})
+		hasFailure := false // the update may delete a further failed pod of the node, without an event
 		for _, pod := range n.own {
 			mayWait := s.Now.Before(memory.Failures[name].Retry) || startsBackoff && !p.deleted[pod.UID]
 			mustGo := !n.exists && pod.Spec.NodeName == ""
@@ -216,7 +217,9 @@ func finishedDaemonPods(s Snapshot, result workloads.Result) error {
 			if p.deleted[pod.UID] != mustGo {
 				return fmt.Errorf("pod %s on %s is %s, so it %s", pod.Name, name, pod.Status.Phase, deletedOrNot(mustGo))
 			}
-			finished += int(oneIf(mustGo && n.exists))
+			isFailure := mustGo && pod.Status.Phase == corev1.PodFailed
+			finished += int(oneIf(mustGo && n.exists && !(isFailure && hasFailure)))
+			hasFailure = hasFailure || isFailure
 		}
 	}
 	if len(result.Events) < finished {

@@ -8,10 +8,13 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"pgregory.net/rapid"
 
+	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -76,5 +79,41 @@ func TestNoJobIsDrawnForTheNextRunOfAnInterval(t *testing.T) {
 	}
 	if drawn[true] > 0 || drawn[false] == 0 {
 		t.Errorf("%s was drawn for %d intervals and %d other schedules, want it only for the others", name, drawn[true], drawn[false])
+	}
+}
+
+// The first failed pod goes with an event, and starts the back-off. The update deletes the second,
+// since its node is to get no new pod.
+func TestOneEventForTheFailedPodsOfANode(t *testing.T) {
+	subject := plantest.Strict(plantest.DaemonSets())
+	ds := subject.Start[0].(*appsv1.DaemonSet).DeepCopy()
+	ds.UID = "uid-of-web"
+	ds.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateDaemonSet{
+		MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0)),
+	}
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-1"}}
+	node.Spec.Taints = []corev1.Taint{{Key: "dedicated", Effect: corev1.TaintEffectNoSchedule}}
+	others := []plan.Object{node}
+	for _, name := range []string{"web-a", "web-b"} {
+		pod := daemonset.NewPod(ds, node.Name)
+		pod.Name, pod.UID, pod.Spec.NodeName, pod.Status.Phase = name, types.UID(name), node.Name, corev1.PodFailed
+		pod.Labels[appsv1.ControllerRevisionHashLabelKey] = "old"
+		pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(ds, appsv1.SchemeGroupVersion.WithKind("DaemonSet"))}
+		others = append(others, pod)
+	}
+	at := plantest.NewSnapshot(nil, ds, others...)
+	first, err := subject.Plan(at)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := at.Server.Send(at.Now, first.Actions[0]); err != nil { // the revision
+		t.Fatal(err)
+	}
+	result, err := subject.Plan(at)
+	if err == nil {
+		err = subject.Formulas(at, result)
+	}
+	if err != nil {
+		t.Error(err)
 	}
 }
