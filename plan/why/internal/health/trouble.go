@@ -63,6 +63,7 @@ func WhyConditionIsBad(cluster *subject.Cluster, obj plan.Object) *finding.Findi
 	}
 	if since := c.LastTransitionTime; !since.IsZero() {
 		found.Transient = cluster.Since(since.Time) < pods.Patience
+		found.GiveTime(cluster.Since(obj.GetCreationTimestamp().Time))
 		found.Detail += ". It changed " + cluster.Ago(since.Time)
 	}
 	if words.Excerpt(c.Message) != c.Message {

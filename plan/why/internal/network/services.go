@@ -122,7 +122,9 @@ func (s Path) WhyNoPodSelected() *finding.Finding {
 	}
 	// Left-over Services are common. One that nearly fits a workload is none of them.
 	found, isCertain := s.WhyNoneSelected()
-	found.Minor = !isCertain
+	if found.Minor = !isCertain; found.Minor { // Helm creates a Service before its workload
+		found.GiveTime(s.cluster.Since(s.CreationTimestamp.Time))
+	}
 	return found
 }
 
