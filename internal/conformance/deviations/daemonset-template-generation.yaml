@@ -4,7 +4,7 @@ kubernetes: The rolling update counts the pod as updated, but the search for dup
 ours: The pod counts as updated everywhere. The old pod stays until the updated pod is available.
 why: The pod has the current template, and a surge keeps one available pod on the node.
 explains:
-  '- (?:delete Pod|event Normal SuccessfulDelete: Deleted pod:) (\S+)':
+  '. (?:delete Pod|event Normal SuccessfulDelete: Deleted pod:) (\S+)':
     - 'DaemonSet web spec\.updateStrategy\.rollingUpdate\.maxSurge: [1-9].*'
     - 'Pod ${1} is one of several on a node, and one of them has the current template generation'
   '- (?:create Pod|event Normal SuccessfulCreate:) .*|- breaks a rule: guarantee MaxUnavailable: .*|. DaemonSet web status.*':
