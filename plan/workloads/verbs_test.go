@@ -138,6 +138,20 @@ func TestUndoOfDeployment(t *testing.T) {
 	}
 }
 
+// A controller marks the ReplicaSet of a stopped workload. From the Deployment, that mark would
+// reach each later ReplicaSet.
+func TestUndoLeavesTheMarkOfAStop(t *testing.T) {
+	first, second := record(t, web("app:1")["Deployment"], 1, "first"), web("app:2")["Deployment"]
+	first.GetAnnotations()["kubeplan.io/stopped"] = "true"
+	undone, err := workloads.Undo(second, []plan.Object{first, record(t, second, 2, "second")}, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(map[string]string{"kubernetes.io/change-cause": "first"}, undone.GetAnnotations()); diff != "" {
+		t.Error(diff)
+	}
+}
+
 // NewRevision says how Kubernetes will store a template, also if the workload is paused or being
 // deleted.
 func TestNewRevision(t *testing.T) {

@@ -23,6 +23,10 @@ const (
 	RolloutAnnotation = "kubeplan.io/rollout"
 )
 
+// stoppedAnnotation is on the newest ReplicaSet of a custom resource that was scaled to 0. The module
+// plan/controllers sets it.
+const stoppedAnnotation = "kubeplan.io/stopped"
+
 // These conditions of a Deployment say that a policy has stopped its rollout.
 const (
 	AbortedCondition appsv1.DeploymentConditionType = "RolloutAborted"
@@ -48,7 +52,7 @@ func IsShared(annotation string) bool {
 	switch annotation {
 	case corev1.LastAppliedConfigAnnotation, appsv1.DeprecatedRollbackTo,
 		NumberAnnotation, FormerNumbersAnnotation, DesiredReplicasAnnotation, MaxReplicasAnnotation,
-		RolloutAnnotation, RequestedAnnotation:
+		RolloutAnnotation, RequestedAnnotation, stoppedAnnotation:
 		return false
 	}
 	return true
