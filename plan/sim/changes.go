@@ -18,7 +18,7 @@ type changes struct {
 	everyone   map[string]bool               // namespaces with a change that may concern any workload
 	namespaces map[string]bool               // with any change
 	// direct has the UIDs of the changed workloads and of the controllers of other changed objects.
-	// It has "" if an object without a controller has changed.
+	// It has "" if an object without a controller has changed, or one of a kind in ObservesAll.
 	direct map[types.UID]bool
 	// followed are the controllers whose workloads are known already.
 	followed map[plan.Ref]bool
@@ -75,7 +75,8 @@ func (h *host) sort(writes []Write) *changes {
 func (h *host) add(c *changes, obj plan.Object) {
 	namespace, controller := obj.GetNamespace(), metav1.GetControllerOfNoCopy(obj)
 	c.namespaces[namespace] = true
-	isOwnKind := obj.GetObjectKind().GroupVersionKind().Kind == h.kind.Name
+	kind := obj.GetObjectKind().GroupVersionKind().Kind
+	isOwnKind := kind == h.kind.Name
 	switch {
 	case isOwnKind:
 		c.direct[obj.GetUID()], c.workloads[objects.NameOf(obj)] = true, true
@@ -85,6 +86,8 @@ func (h *host) add(c *changes, obj plan.Object) {
 		c.direct[""] = true
 	}
 	switch {
+	case h.observesAll(kind):
+		c.direct[""], c.everyone[namespace] = true, true
 	case isOwnKind && (h.isBuiltIn || h.kind.Name == "Pod"):
 	case controller == nil || namespace == "" || !h.isBuiltIn:
 		// A workload may adopt the object, or it is a node. Of other planners, nothing is known but

@@ -33,6 +33,7 @@ type host struct {
 	isBuiltIn bool                               // it plans one of the workloads of Kubernetes
 	crash     *Crash                             // the next one, if one is ordered
 	startsAt  time.Time                          // zero unless the host is down
+	mistake   error                              // in the kind
 }
 
 // cache is what a host observes of one kind. It lags behind the API server, and never goes back.
@@ -60,13 +61,19 @@ type workload struct {
 func (w *workload) isIdle() bool { return w.due.IsZero() && !w.isWaiting && !w.hasActed && !w.hasWaits }
 
 // AddHost runs a planner. To run a planner of your own, put it into a workloads.Kind. The name of
-// the host is the kind in lower case.
+// the host is the kind in lower case. If ObservesAll names a kind that is not observed, the host
+// plans nothing, and each workload gets the Warning FailedPlan.
 func (c *Cluster) AddHost(kind workloads.Kind) {
 	h := &host{Cluster: c, name: strings.ToLower(kind.Name), kind: kind}
 	for _, name := range slices.Concat([]string{kind.Name}, kind.Observes, kind.Optional) {
 		name = kinds.WithoutGroup(name)
-		if !slices.ContainsFunc(h.caches, func(c *cache) bool { return c.kind == name }) {
+		if !h.observes(name) {
 			h.caches = append(h.caches, &cache{kind: name, shown: c.present()})
+		}
+	}
+	for _, name := range kind.ObservesAll {
+		if !h.observes(kinds.WithoutGroup(name)) {
+			h.mistake = fmt.Errorf("ObservesAll: the kind %s is not observed: add %q to Observes, too", name, name)
 		}
 	}
 	h.ownKind = kinds.QualifiedName(kind.APIVersion, kind.Name)
@@ -78,6 +85,14 @@ func (c *Cluster) AddHost(kind workloads.Kind) {
 	if kind.Cleanup != nil {
 		c.AddHost(kind.Cleanup(metav1.TypeMeta{APIVersion: kind.APIVersion, Kind: kind.Name}))
 	}
+}
+
+func (h *host) observes(kind string) bool {
+	return slices.ContainsFunc(h.caches, func(c *cache) bool { return c.kind == kind })
+}
+
+func (h *host) observesAll(kind string) bool {
+	return slices.ContainsFunc(h.kind.ObservesAll, func(name string) bool { return kinds.WithoutGroup(name) == kind })
 }
 
 // start makes the host a new one. Its first plans wait until its caches show what was there at the
@@ -183,6 +198,9 @@ func (h *host) observe() (changed *changes, more time.Time) {
 // reconcile makes a plan and carries it out.
 func (h *host) reconcile(obj plan.Object, w *workload) {
 	planner := func(undone []plan.Undone, memory any) (plan.Result, any, error) {
+		if h.mistake != nil {
+			return plan.Result{}, nil, h.mistake
+		}
 		list := func(kind string) []plan.Object {
 			w.readsCluster = w.readsCluster || !apiserver.HasNamespaces(kind)
 			return h.list(kind, obj.GetNamespace())
