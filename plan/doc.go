@@ -54,7 +54,14 @@
 // # What a host promises
 //
 //   - The host plans a workload only when its view (usually a cache) shows all of its own writes
-//     for this workload. The writes of other clients may appear later.
+//     for this workload. The writes of other clients may appear later. The cached client of
+//     controller-runtime does not ensure this: with it, a rollout exceeds maxSurge, and a Job runs
+//     too many pods. Read without a cache, or use package plan/host.
+//   - Only one process plans a workload at a time. A new leader sees the writes of the previous one.
+//   - The host sends each action as the comment of its type asks, with all its preconditions. Send
+//     of package plan/controllers does that.
+//   - The store behaves like an API server. For example, it raises metadata.generation when a spec
+//     changes. With a plain map, a rollout exceeds maxSurge. Package plan/host lists these duties.
 //   - If the API server did not answer a write, the host finds out what happened before it plans
 //     again.
 //   - The host tells the next plans which actions were not done ([Undone]).

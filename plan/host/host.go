@@ -1,5 +1,6 @@
 // Package host has the logic that all programs need to carry out plans, whatever client library
-// they use. Package plan/host/local is a complete host for programs without a cluster.
+// they use. Package plan/host/local is a complete host for programs without a cluster. The
+// folder examples/embed/informers has a host on the informers of client-go.
 //
 // A host keeps a [Workload] for each workload, by UID. The host calls [Workload.Reconcile] when an
 // object has changed, when the delay [Round].Retry has passed, and at the Wake time of the plan.
@@ -125,9 +126,24 @@ type Write struct {
 }
 
 // New returns a Workload for a host that starts or becomes the leader. current has a
-// resourceVersion for the workload's own kind, and for each kind that the planner observes. Take
-// each version from an uncached list of that kind; a list with limit 1 is enough. The first plan
-// waits until the view has reached these versions.
+// resourceVersion for the workload's own kind, and for each kind that the planner observes. The
+// first plan waits until the view has reached these versions.
+//
+// With the informers of client-go, pass nil, as examples/embed/informers does. Start the informers
+// only after the host has become the leader, and wait until they have synced. Their first list must
+// be current. A streaming list always is. But if the client or the API server has streaming lists
+// turned off, an informer accepts a list of any age. This option prevents that, and suits both cases:
+//
+//	informers.WithTweakListOptions(func(options *metav1.ListOptions) {
+//		if options.ResourceVersion == "0" { // any version, however old
+//			options.ResourceVersion = ""
+//		}
+//	})
+//
+// If the informers run before the election, take the versions from uncached lists with limit 1, once
+// for all workloads. That is safe, but the first plan may wait for minutes, with or without streaming
+// lists. A list has the version of the whole cluster, and an informer reaches that version only with
+// the next change of its own kind, or with a bookmark.
 func New(current map[string]string) *Workload {
 	w := &Workload{}
 	for kind, version := range current {
