@@ -22,7 +22,7 @@ var layers = [][]string{
 	{"internal/kube/", "internal/objects", "internal/reasons"},
 	{"internal/input/"},
 	{"plan/workloads", "plan/host", "plan/snapshot"},
-	{"plan/", "internal/plannertest/", "internal/simtest"},
+	{"plan/", "internal/plannertest/", "internal/simtest", "internal/faulttest"},
 	{"internal/cli/"},
 	{".", "cmd/", "examples/", "internal/conformance/", "internal/kubelets/", "internal/promise/"},
 }
