@@ -26,8 +26,9 @@ var (
 	// generatedList is a comment that names a test file, and the guarantees of that file.
 	generatedList = regexp.MustCompile(`(?s)<!-- generated from (\S+) -->\n.*?<!-- end -->`)
 	// exception begins with its class.
-	exception    = regexp.MustCompile(`^(Definition|Assumption|Limit|Test limit|(Known problem|Loss of data) \([^)]+\)): `)
-	knownProblem = regexp.MustCompile(`(?:Known problem|Loss of data) \(([^)]+)\)`)
+	exception = regexp.MustCompile(`^(Definition|Assumption|Limit|Test limit|(Known problem|Loss of data) \([^)]+\)): `)
+	// knownProblem also matches an entry without a title.
+	knownProblem = regexp.MustCompile(`(?i)(?:known problem|loss of data)(?: \(([^)]+)\)|:)`)
 )
 
 // The reference has each TestGuarantee, with the sentence and the exceptions of its comment.
@@ -58,18 +59,25 @@ func TestReferenceListsAllGuarantees(t *testing.T) {
 	}
 }
 
-// Neither a defect nor a way to lose data may hide in the reference, which few users read.
+// Neither a defect nor a way to lose data may hide on another page, such as the reference, which few
+// users read.
 func TestPageListsAllKnownProblems(t *testing.T) {
 	t.Chdir(root)
 	page := oneLine(read(t, guaranteesPage))
-	problems := knownProblem.FindAllStringSubmatch(oneLine(read(t, referencePage)), -1)
-	if len(problems) == 0 {
-		t.Fatalf("%s has no known problem: has their form changed?", referencePage)
-	}
-	for _, problem := range problems {
-		if title := "**" + problem[1] + ".**"; !strings.Contains(page, title) {
-			t.Errorf("%s lacks %s Add it, with what the user should do.", guaranteesPage, title)
+	files, _ := filepath.Glob("docs/*.md")
+	count := 0
+	for _, file := range append(files, "README.md") {
+		for _, problem := range knownProblem.FindAllStringSubmatch(oneLine(read(t, file)), -1) {
+			count++
+			if problem[1] == "" {
+				t.Errorf("%s has %q without a title: write \"Known problem (Its title):\"", file, problem[0])
+			} else if title := "**" + problem[1] + ".**"; !strings.Contains(page, title) {
+				t.Errorf("%s lacks %s of %s. Add it, with what the user should do.", guaranteesPage, title, file)
+			}
 		}
+	}
+	if count == 0 {
+		t.Error("the manual has no known problem: has their form changed?")
 	}
 }
 
