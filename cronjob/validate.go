@@ -70,6 +70,12 @@ func validate(cronJob *batchv1.CronJob, observed Observed, policy Policy) (Sched
 		errs = append(errs, field.TooLong(field.NewPath("metadata", "name"), cronJob.Name, maxNameLength))
 	}
 	schedule, invalid := readSchedule(cronJob, observed.Zone, policy.DaylightSaving)
+	for _, err := range invalid {
+		// A planner reads no files, so it cannot tell whether the zone exists.
+		if err.Detail == unknownZone && observed.Zone == nil && TimeZone(cronJob) != "" {
+			err.Detail += ", or the caller has not loaded it into Observed.Zone"
+		}
+	}
 	errs = append(errs, invalid...)
 	if deadline := spec.StartingDeadlineSeconds; deadline != nil {
 		errs = append(errs, apivalidation.ValidateNonnegativeField(*deadline, path.Child("startingDeadlineSeconds"))...)
@@ -89,6 +95,8 @@ func validate(cronJob *batchv1.CronJob, observed Observed, policy Policy) (Sched
 	return schedule, errs
 }
 
+const unknownZone = "unknown time zone, or it is not installed"
+
 // readSchedule reads the schedule and the time zone.
 func readSchedule(cronJob *batchv1.CronJob, zone *time.Location, saving DaylightSaving) (schedule Schedule, errs field.ErrorList) {
 	spec, path := cronJob.Spec, field.NewPath("spec")
@@ -103,7 +111,7 @@ func readSchedule(cronJob *batchv1.CronJob, zone *time.Location, saving Daylight
 	name := TimeZone(cronJob)
 	isKnown := cmp.Or(zone, time.UTC).String() == name
 	if (spec.TimeZone != nil || name != "") && (!isKnown || strings.EqualFold(name, "Local")) {
-		errs = append(errs, field.Invalid(path.Child("timeZone"), name, "unknown time zone, or it is not installed"))
+		errs = append(errs, field.Invalid(path.Child("timeZone"), name, unknownZone))
 	}
 	return schedule.In(zone, saving), errs
 }

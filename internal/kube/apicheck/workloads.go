@@ -1,6 +1,7 @@
 package apicheck
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -96,7 +97,8 @@ func askPlanners(obj plan.Object) (errs field.ErrorList) {
 			}
 		}
 	}
-	zone, _ := time.LoadLocation(cronjob.TimeZone(cj)) // the planner explains nil
+	zone, _ := time.LoadLocation(cronjob.TimeZone(cj))
+	zone = cmp.Or(zone, time.UTC) // the planner reports an unknown zone. With nil, it would blame the caller
 	_, err := cronjob.Plan(&batchv1.CronJob{ObjectMeta: name, Spec: cj.Spec}, cronjob.Observed{Now: now, Zone: zone}, cronjob.Policy{})
 	if collect("", err); len(errs) > 0 {
 		return errs
