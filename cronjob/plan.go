@@ -6,7 +6,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -95,6 +94,6 @@ func Plan(cronJob *batchv1.CronJob, observed Observed, policy Policy) (Result, e
 		updateStatus(cj, status, events),
 		cleanUpHistory(cj, jobs, later(since, memory.LastRun)),
 		waits(cj, status, cj.schedule.Next(later(since, run))),
-		handwritten.Unowned(cj.owner, observed.Jobs),
+		reportHandwritten(cj, status, observed),
 	), status, memory}, nil
 }

@@ -6,7 +6,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -97,8 +96,7 @@ func Plan(daemonSet *appsv1.DaemonSet, observed Observed, policy Policy) (Result
 		owners.AdoptAndRelease(ds.owner, found.orphans, found.released),
 		owners.AdoptAndRelease(ds.owner, history.Orphans, history.Released),
 		cleanUpHistory(ds, found, history),
-		handwritten.Pods(ds.owner, observed.Pods, ds.Spec.MinReadySeconds),
-		handwritten.Revisionless(ds.owner, observed.Pods),
+		reportHandwritten(ds, found, history, observed),
 		waits(ds, found.nodes, memory, observed.Undone),
 	)), status, memory}, nil
 }

@@ -42,7 +42,9 @@
 //
 // A planner accepts objects without defaults and without UIDs. It then tells objects apart by name.
 // If an object lacks a field that the planner needs, such as the time since when a pod is ready,
-// the plan has a [Wait] that names the object and the field.
+// the plan has a [Wait] that names the object and the field. If a stored object can lack that
+// field, too, the Wait is only for objects without a resourceVersion and a creationTimestamp.
+// Package plan/workloads has an example of a table test.
 //
 // # Custom resources
 //

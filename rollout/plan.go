@@ -6,7 +6,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -93,8 +92,7 @@ func Plan(deployment *appsv1.Deployment, observed Observed, policy Policy) (Resu
 		cleanUpHistory(d, sets, goal, isComplete(d, sets, goal, status) || goal.condition.isPartitionReached()),
 		waits(d, sets, goal, status, refused),
 		goal.waits,
-		handwritten.Unowned(d.owner, observed.ReplicaSets),
-		handwritten.Report(d.owner, sets.all(), whyStatusIsIgnored),
+		reportHandwritten(d, sets, observed),
 	), status}, nil
 }
 

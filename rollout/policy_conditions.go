@@ -67,7 +67,7 @@ func partitionCondition(
 	// After an eviction, the canary has one pod too many for a moment. Keep a condition that is
 	// already stored, or it would flap.
 	wasReached := findCondition(d.Status, c.kind).Message == c.message
-	if max(replicas(sets.new), int(sets.new.Status.Replicas)) > most && !wasReached {
+	if max(replicas(sets.new), reportedPods(sets.new)) > most && !wasReached {
 		return nil
 	}
 	switch available := int(stable.Status.AvailableReplicas); {

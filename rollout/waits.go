@@ -8,7 +8,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
-	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
@@ -86,14 +85,4 @@ func waitUntilGone(rs *appsv1.ReplicaSet) plan.Wait {
 		wait.Reason += fmt.Sprintf(", and the finalizer %s holds it", finalizers[0])
 	}
 	return wait
-}
-
-// whyStatusIsIgnored returns a message for a ReplicaSet that a user wrote without
-// status.observedGeneration, for example in a test. The planner would treat its status as out of
-// date forever. A real ReplicaSet controller sets observedGeneration whenever it counts pods.
-func whyStatusIsIgnored(rs *appsv1.ReplicaSet) string {
-	if isBehind(rs) && rs.Status.ObservedGeneration == 0 && (rs.Status.Replicas > 0 || handwritten.IsUnstored(rs)) {
-		return fmt.Sprintf("may have any number of pods, so no other ReplicaSet can grow: set its status.observedGeneration to %d", rs.Generation)
-	}
-	return ""
 }

@@ -58,6 +58,7 @@ func ownedText(kind, name, owner, rest string) string {
 }
 
 func TestWaitsForHandwrittenObjects(t *testing.T) {
+	forbidding := workloadText("CronJob", "", "schedule: '@daily', concurrencyPolicy: Forbid, jobTemplate: {spec: {"+jobPods+"}}")
 	for want, documents := range map[string][]string{
 		`Pod a is ignored, because its namespace is "" and that of the ReplicaSet is "shop"`: {
 			workloadText("ReplicaSet", "namespace: shop", webPods), ownedText("Pod", "a", "ReplicaSet", "")},
@@ -77,6 +78,20 @@ func TestWaitsForHandwrittenObjects(t *testing.T) {
 			workloadText("Job", "", jobPods), ownedText("Pod", "a", "Job", "status: {phase: Succeeded}")},
 		"set its status.observedGeneration to 1": {
 			workloadText("Deployment", "", webPods), ownedText("ReplicaSet", "a, generation: 1", "Deployment", "status: {replicas: 1}")},
+		"ReplicaSet a has the default size of 1, although its status counts more pods: set its spec.replicas": {
+			workloadText("Deployment", "", webPods), ownedText("ReplicaSet", "a", "Deployment", "status: {availableReplicas: 3}")},
+		"set its status.availableReplicas": {
+			workloadText("Deployment", "", webPods), ownedText("ReplicaSet", "a", "Deployment", "status: {readyReplicas: 1}")},
+		`Pod web-0 is ignored, because its owner reference has the UID "" and the StatefulSet has "u"`: {
+			workloadText("StatefulSet", "uid: u", webPods), ownedText("Pod", "web-0", "StatefulSet", readyPod)},
+		"set it to the Hash of workloads.NewRevision": {
+			workloadText("DaemonSet", "", webPods), ownedText("Pod", "a", "DaemonSet", "spec: {nodeName: node1}")},
+		"Pod a counts as the first failure of its index": {
+			workloadText("Job", "", "completions: 1, completionMode: Indexed, backoffLimitPerIndex: 1, "+jobPods) + "\nstatus: {failed: 1}",
+			ownedText("Pod", "a, annotations: {"+batchv1.JobCompletionIndexAnnotation+": '0'}", "Job", "status: {phase: Failed}")},
+		"Job a does not count for concurrencyPolicy": {forbidding, ownedText("Job", "a", "CronJob", "")},
+		"Job web is ignored, although status.active lists it": {
+			forbidding + "\nstatus: {active: [{name: web}]}", workloadText("Job", "", jobPods)},
 		"until metadata.creationTimestamp is set": {
 			workloadText("CronJob", "", "schedule: '@daily', jobTemplate: {spec: {"+jobPods+"}}")},
 	} {

@@ -34,6 +34,9 @@ func NewPod(owner plan.Object, template *corev1.PodTemplateSpec) *corev1.Pod {
 //
 // The pods are not bound, and have no status. For a cluster with running pods, see package
 // plan/sim.
+//
+// A workload without a UID gets one here, and the namespace is "default" unless it is set. So set
+// both in the workload if you pass it to a planner together with its pods.
 func Pods(manifest []byte, objects ...plan.Object) ([]*corev1.Pod, error) {
 	given, err := decode(manifest)
 	if err != nil {
