@@ -39,6 +39,7 @@ func Origins(items, previous []manifest.Item) map[plan.Ref]Origin {
 		if item.Template != "" { // the lines are those of the rendered file, which a reviewer does not have
 			origin.Place, origin.RepeatedKeys = item.Template, lineNumber.ReplaceAllString(origin.RepeatedKeys, "")
 		}
+		delete(origins, old.Ref) // with another API version, the object would have two origins
 		origins[item.Ref] = origin
 	}
 	return origins
