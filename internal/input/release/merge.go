@@ -77,7 +77,14 @@ func (s *Step) merged(isOwn patch.Manager) (plan.Object, error) {
 	if s.Live == nil || s.IsRecreated || s.isReplaced {
 		return Decode(s.Manifest)
 	}
-	written, err := encode(s.Sent())
+	sent := s.Sent()
+	if len(sent.GetAnnotations()) == 0 && len(s.Live.GetAnnotations()) > 0 {
+		// No tool drops the whole map, with the annotations of others: kubectl and Helm add their
+		// own, and a server-side apply removes single keys.
+		sent = sent.DeepCopy()
+		sent.SetAnnotations(map[string]string{})
+	}
+	written, err := encode(sent)
 	if err != nil {
 		return nil, err
 	}
