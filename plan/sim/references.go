@@ -8,7 +8,7 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
@@ -17,8 +17,8 @@ import (
 // resolveReferences refuses a new pod that names a ServiceAccount, a PriorityClass or a
 // RuntimeClass that does not exist. Otherwise it copies into the pod what the classes say.
 func (c *Cluster) resolveReferences(pod *corev1.Pod, namespace string) error {
-	account := kinds.Ref("ServiceAccount", namespace, pod.Spec.ServiceAccountName)
-	if account.Name != "" && !c.mayExist(account) {
+	account := references.AccountOf(namespace, &pod.Spec)
+	if !c.mayExist(account) {
 		return fmt.Errorf("error looking up service account %s/%s: serviceaccount %q not found", namespace, account.Name, account.Name)
 	}
 	if err := c.setPriority(&pod.Spec); err != nil {
