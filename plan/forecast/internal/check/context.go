@@ -9,9 +9,11 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 )
@@ -43,6 +45,7 @@ func (p *change) withContext(found finding.List) finding.List {
 				"Otherwise make the Job a hook, or give it a new name in each version."
 		}
 		p.addPrunedHook(f)
+		p.addRestoredAccount(f)
 		if place := p.Origins[release.Key(f.Object)].Place; isAboutManifest && place != "" {
 			f.Message = strings.TrimSuffix(f.Message, ".") + ". See " + place
 		}
@@ -80,6 +83,22 @@ func (p *change) addPrunedHook(f *finding.Finding) {
 			f.Fix = fmt.Sprintf("%s has become a hook, so %s deletes it as an object that has left the release. "+
 				"Do not make it a hook, or give the hook a copy with another name.", hook.Ref, hook.Tool.Title)
 		}
+	}
+}
+
+// addRestoredAccount gives another fix if pods need a deleted ServiceAccount that their manifest no
+// longer names.
+func (p *change) addRestoredAccount(f *finding.Finding) {
+	if f.Reason != reasons.ServiceAccountNotFound && f.Reason != reasons.NextPodCannotStart {
+		return
+	}
+	isRestored := func(m *apply.Rollout) bool {
+		account := references.AccountOf(m.Ref.Namespace, m.Template())
+		return m.Write.Ref == f.Object && p.Deleted[release.Key(account)] && !world.Needs(m.Write.Step, account)
+	}
+	if slices.ContainsFunc(p.Rollouts, isRestored) {
+		f.Fix = "Set serviceAccountName, for example to default. Otherwise the API server keeps the old name, " +
+			"because it stores that name in both serviceAccountName and the deprecated field serviceAccount."
 	}
 }
 

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -39,7 +40,7 @@ func NeedsOf(namespace string, pod *corev1.PodSpec) (needs []Need) {
 			}
 		}
 	}
-	add("ServiceAccount", pod.ServiceAccountName)
+	add("ServiceAccount", cmp.Or(pod.ServiceAccountName, pod.DeprecatedServiceAccount))
 	add("PriorityClass", pod.PriorityClassName)
 	add("RuntimeClass", generic.Deref(pod.RuntimeClassName, ""))
 	for _, volume := range pod.Volumes { // the scheduler waits also for a claim that is not mounted
