@@ -26,3 +26,20 @@ func TestRestoredAccount(t *testing.T) {
 		{name: "the account stays", base: named + robot, change: next(plain) + robot, never: "serviceAccountName"},
 	})
 }
+
+// The API server derives policyTypes only while the field is empty.
+func TestStoredPolicyTypes(t *testing.T) {
+	policy := func(fields string) string {
+		return deployment("", "") +
+			object("networking.k8s.io/v1", "NetworkPolicy", "name: web", "spec: {podSelector: {}, ingress: [{}], "+fields+"}")
+	}
+	expect(t, "helm", []expectation{
+		{
+			name: "the egress rules are removed", base: policy("egress: [{}]"), change: policy(""),
+			findings: "warning NetworkPolicyBlocks Deployment web", says: "set policyTypes to [Ingress]",
+		},
+		{name: "the advice", base: policy("egress: [{}]"), change: policy("policyTypes: [Ingress]")},
+		{name: "the types are removed too", base: policy("egress: [{}], policyTypes: [Ingress, Egress]"), change: policy("")},
+		{name: "there were no egress rules", base: policy(""), change: next(policy(""))},
+	})
+}

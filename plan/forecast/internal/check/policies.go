@@ -4,11 +4,15 @@ import (
 	"slices"
 
 	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubeplan/kubeplan/internal/input/release"
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -50,8 +54,27 @@ func checkEgressPolicies(s *state) (found finding.List) {
 		if len(policies) > 0 && !allowsSome && s.FindObserved(plan.RefTo(workload)) != nil {
 			found.Add(finding.Warning, reasons.NetworkPolicyBlocks, plan.RefTo(workload),
 				"the pods cannot open any connection, not even to DNS: NetworkPolicy %s selects them, and no policy in the input allows egress",
-				policies[0].Name)
+				policies[0].Name,
+			).Fix = "Add an egress rule, or set policyTypes to [Ingress]. Removing the egress rules does not change the stored policyTypes."
 		}
 	}
 	return found
+}
+
+// withStoredPolicyTypes returns the manifest of a step. A NetworkPolicy keeps the policyTypes that
+// the API server has derived from its earlier rules. So without its egress rules, it denies all egress.
+func withStoredPolicyTypes(step *release.Step) plan.Object {
+	if step.Ref.Kind != "NetworkPolicy" || kinds.IsCustom(step.Ref) || step.IsHook {
+		return step.Manifest
+	}
+	if merged, err := step.Merged(); err == nil && step.Live != nil {
+		return merged
+	}
+	const types = "spec.policyTypes"
+	wasDerived := step.Previous != nil && world.ValueAt(step.Previous, types) == nil && world.ValueAt(step.Previous, "spec.egress") != nil
+	stored := step.Manifest.DeepCopy()
+	if wasDerived && world.ValueAt(stored, types) == nil {
+		_ = unstructured.SetNestedStringSlice(stored.Object, []string{"Ingress", "Egress"}, "spec", "policyTypes") // spec may be null
+	}
+	return stored
 }

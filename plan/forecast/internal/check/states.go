@@ -46,7 +46,7 @@ func statesOf(result *apply.Result) (before, after *state) {
 	}
 	for _, step := range result.Release.Steps {
 		if step.Phase != release.Skipped && !result.IsRefused(step) {
-			after.put(step.Ref, step.Manifest)
+			after.put(step.Ref, withStoredPolicyTypes(step))
 		}
 	}
 	return before, after
