@@ -128,3 +128,14 @@ func TestStopTimeBesideTimeLimit(t *testing.T) {
 		}
 	}
 }
+
+// After its delay, a container waits for the next probe. Each of the two pods takes whole periods.
+func TestChangedProbeDelay(t *testing.T) {
+	delayed := func(seconds string) string {
+		return deployment("", "readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 30, initialDelaySeconds: "+seconds+"},")
+	}
+	expect(t, "helm", []expectation{
+		{name: "shorter", base: delayed("60"), change: delayed("10"), says: "done after about 65 s"},
+		{name: "longer", base: delayed("10"), change: delayed("65"), says: "done after about 3 min"},
+	})
+}
