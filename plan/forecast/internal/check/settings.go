@@ -58,7 +58,7 @@ var settings = []setting{
 	{"env.valueFrom.secretKeyRef.key", fewer, needed},
 	{"args", fewerFlags, needed},
 	{"volumeMounts.mountPath", fewer, needed},
-	{"ports.hostPort", fewer, clientsFail},
+	{"ports.hostPort", fewer, "clients that rely on this may fail"}, // a nodePort may take its place
 	{"hostNetwork", other, "the pods get other addresses"},
 	{"dnsPolicy", other, "DNS names may resolve differently"},
 	{"spec.persistentVolumeClaimRetentionPolicy.whenDeleted", becomes("Delete"), "the data is deleted with the StatefulSet"},
