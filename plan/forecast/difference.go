@@ -1,7 +1,6 @@
 package forecast
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -66,8 +65,8 @@ func changedImages(before, after plan.Object) []string {
 // imageChange shows two images by the part that differs: the tag, the name, or the registry. So the
 // workloads of one release usually have the same text.
 func imageChange(from, to string) string {
-	oldRepository, oldVersion := splitImage(from)
-	repository, version := splitImage(to)
+	oldRepository, oldVersion := world.SplitImage(from)
+	repository, version := world.SplitImage(to)
 	switch {
 	case oldRepository != repository && oldVersion == version:
 		return oldRepository + " → " + repository
@@ -80,13 +79,4 @@ func imageChange(from, to string) string {
 		version += " from " + path.Dir(repository)
 	}
 	return oldVersion + " → " + version
-}
-
-// splitImage returns the repository of an image, and its tag or else the start of its digest.
-func splitImage(image string) (repository, version string) {
-	repository, digest, _ := strings.Cut(strings.TrimPrefix(image, "docker.io/"), "@sha256:")
-	if at := strings.LastIndex(repository, ":"); at > strings.LastIndex(repository, "/") {
-		return repository[:at], repository[at+1:]
-	}
-	return repository, cmp.Or(digest[:min(7, len(digest))], "latest")
 }

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"iter"
 	"regexp"
 	"slices"
@@ -57,3 +58,12 @@ func ChangedFields(before, after plan.Object) (names []string) {
 
 // isDerived matches what the API server fills in: an alias, and the labels of the pods of a Job.
 var isDerived = regexp.MustCompile(`^(serviceAccount|label .*(controller-uid|job-name))$`)
+
+// SplitImage returns the repository of an image, and its tag or else the start of its digest.
+func SplitImage(image string) (repository, version string) {
+	repository, digest, _ := strings.Cut(strings.TrimPrefix(image, "docker.io/"), "@sha256:")
+	if at := strings.LastIndex(repository, ":"); at > strings.LastIndex(repository, "/") {
+		return repository[:at], repository[at+1:]
+	}
+	return repository, cmp.Or(digest[:min(7, len(digest))], "latest")
+}
