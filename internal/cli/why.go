@@ -150,6 +150,7 @@ func printAnswers(w io.Writer, answers ...why.Answer) error {
 			Minor    bool       `json:"minor,omitempty"`
 			Reason   why.Reason `json:"reason,omitempty"`
 			Culprit  plan.Ref   `json:"culprit,omitzero"`
+			Blocked  float64    `json:"blockedSeconds,omitempty"`
 			Summary  string     `json:"summary"`
 			Impact   string     `json:"impact,omitempty"`
 			Chain    []step     `json:"chain"`
@@ -162,6 +163,7 @@ func printAnswers(w io.Writer, answers ...why.Answer) error {
 			a.Minor,
 			a.Reason,
 			a.Culprit,
+			a.BlockedFor.Seconds(),
 			text.Plain(a.Summary),
 			a.Impact,
 			[]step{},

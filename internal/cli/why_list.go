@@ -94,8 +94,12 @@ func someOf(names []string) string {
 }
 
 func lineFor(name string, answer why.Answer) string {
-	heading, _, _ := strings.Cut(answer.String(), ":") // such as "On its way", or "Blocked for 20s"
-	label := map[why.State]string{why.OnItsWay: strings.ToLower(heading) + ": ", why.Done: "note: "}[answer.State]
+	label := map[why.State]string{why.OnItsWay: "on its way: ", why.Done: "note: "}[answer.State]
+	if answer.Unknown {
+		label = "unknown: "
+	} else if answer.BlockedFor > 0 {
+		label = "blocked for " + text.Duration(answer.BlockedFor) + ": "
+	}
 	line := name + ": " + label + answer.Summary
 	if answer.Impact != "" {
 		line += ". " + answer.Impact

@@ -187,6 +187,7 @@ func TestWhyYoungCause(t *testing.T) {
 	}{
 		{args: "why", says: "deploy/app: blocked for 16s: the scheduling gate"},
 		{args: "why deploy/app -o json", says: `"state":"OnItsWay","reason":"SchedulingGated"`},
+		{args: "why deploy/app -o json", says: `"blockedSeconds":16,`},
 		{args: "why --now 2026-12-29T14:42:58Z", says: "deploy/app: the scheduling gate", exit: exitFound},
 	} {
 		p, stdout, stderr := newProgram("")
