@@ -55,7 +55,21 @@ func (p program) explain(o whyOptions, cluster *snapshot.Cluster, ref plan.Ref) 
 	})
 	explain := func(options why.Options) []why.Answer { return []why.Answer{options.Explain(cluster, ref)} }
 	answers := p.withLogs(o, cluster, explain, func(read string) { log = cmp.Or(log, read) })
-	return inSameCluster(o, answers[0]), log
+	return inSameCluster(o, withAssumedTime(o, cluster, answers[0])), log
+}
+
+// withAssumedTime says that a cause in a dump may only look new. A dump does not say when it was
+// saved. Without events or heartbeats of nodes, its latest timestamp is often that of the failure.
+func withAssumedTime(o whyOptions, cluster *snapshot.Cluster, answer why.Answer) why.Answer {
+	isAssumed := len(o.from) > 0 && o.now.IsZero()
+	if !isAssumed || answer.State != why.OnItsWay || answer.Unknown || answer.Reason == "" {
+		return answer
+	}
+	if answer.BlockedFor > 0 && !cluster.Knows("Event") && !cluster.Knows("Node") {
+		answer.Unknown, answer.BlockedFor = true, 0
+	}
+	answer.Summary += ". The cause may be older than the input shows: set --now to the time at which the input was saved"
+	return answer
 }
 
 // inSameCluster adds the flags that choose the cluster to the commands of an answer.
@@ -105,7 +119,7 @@ func (p program) whyAll(o whyOptions, cluster *snapshot.Cluster) (status int, er
 	all := p.withLogs(o, cluster, explain, func(string) {})
 	done()
 	for i, answer := range all {
-		all[i] = inSameCluster(o, answer)
+		all[i] = inSameCluster(o, withAssumedTime(o, cluster, answer))
 		if isAboutWorkload(answer) {
 			status = max(status, exitFor(answer.State)) // in this list, 1 means that a workload is stuck
 		}

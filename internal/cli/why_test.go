@@ -196,3 +196,38 @@ func TestWhyYoungCause(t *testing.T) {
 		}
 	}
 }
+
+// TestWhyUnknownAge: an old failure looks new if the current time is assumed, or is wrong.
+func TestWhyUnknownAge(t *testing.T) {
+	const pod = `
+apiVersion: v1
+kind: Pod
+metadata: {name: db, namespace: default, uid: db, creationTimestamp: "2026-12-01T10:00:00Z"}
+spec: {nodeName: n1, containers: [{name: db, envFrom: [{secretRef: {name: login}}]}]}
+status:
+  phase: Pending
+  conditions: [{type: PodReadyToStartContainers, status: "True", lastTransitionTime: "2026-12-01T10:00:20Z"}]
+  containerStatuses: [{name: db, state: {waiting: {reason: CreateContainerConfigError, message: secret "login" not found}}}]
+`
+	event := func(at string) string {
+		return "---\n{apiVersion: v1, kind: Event, metadata: {name: e, namespace: default}, lastTimestamp: '2026-12-01T" + at + "Z'}"
+	}
+	const at = "pod/db --now 2026-12-01T"
+	for _, c := range []struct{ name, args, events, begins, doubt string }{
+		{name: "no events", args: "pod/db", begins: "Unknown: ", doubt: "--now"},
+		{name: "a list", begins: "pod/db: unknown: ", doubt: "--now"},
+		{name: "events", args: "pod/db", events: event("10:00:40"), begins: "Blocked for 40s: ", doubt: "--now"},
+		{name: "old in any case", args: "pod/db", events: event("10:20:00"), begins: "Stuck: "},
+		{name: "a known time", args: at + "10:00:30Z", begins: "Blocked for 30s: "},
+		{name: "a clock that is a little behind", args: at + "10:00:15Z", begins: "Blocked for 15s: "},
+		{name: "a clock before the pod", args: at + "09:55:00Z", begins: "Unknown: ", doubt: "clock"},
+		{name: "a clock before the event", args: at + "10:01:00Z", events: event("10:20:00"), begins: "Unknown: ", doubt: "clock"},
+	} {
+		p, stdout, stderr := newProgram(pod + c.events)
+		p.run(strings.Fields("why --from - " + c.args))
+		doubt := regexp.MustCompile(`--now|clock`).FindString(stdout.String())
+		if !strings.HasPrefix(stdout.String(), c.begins) || doubt != c.doubt {
+			t.Errorf("%s: want %q with the doubt %q:\n%s%s", c.name, c.begins, c.doubt, stdout, stderr)
+		}
+	}
+}

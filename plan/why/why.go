@@ -102,6 +102,11 @@ func explain(cluster *subject.Cluster, ref plan.Ref) (found *finding.Finding) {
 		}
 		found = withSigns(found, signsOf(cluster, signs.Related(cluster, obj, explained)...))
 	}
+	if found.Verdict == finding.OnItsWay && found.Reason != "" && !found.Unknown && cluster.IsClockBehind(ref.Namespace) {
+		found.Unknown = true
+		found.Statement = words.Sentences(found.Statement,
+			"the age of the cause is unknown, because the input has timestamps in the future. Check the clock")
+	}
 	if found.IsPlainDone() {
 		found.Statement = words.Sentences(found.Statement, found.Aside)
 	}

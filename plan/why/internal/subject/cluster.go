@@ -276,6 +276,16 @@ func Memo[T any](cluster *Cluster, key any, compute func() T) T {
 // Since returns the time that has passed since a moment.
 func (cluster *Cluster) Since(at time.Time) time.Duration { return cluster.Now().Sub(at) }
 
+// IsClockBehind reports whether something in a namespace has happened after the current time. Then
+// each cause looks newer than it is. The clocks of healthy machines differ by some seconds.
+func (cluster *Cluster) IsClockBehind(namespace string) bool {
+	type clockIn string
+	return Memo(cluster, clockIn(namespace), func() bool {
+		lastChange := snapshot.New(time.Time{}, cluster.List("", namespace)...).Now()
+		return lastChange.Sub(cluster.Now()) > pods.Patience/2
+	})
+}
+
 // Ago says how long ago something happened: "5m ago".
 func (cluster *Cluster) Ago(at time.Time) string {
 	return words.Duration(cluster.Since(at)) + " ago"

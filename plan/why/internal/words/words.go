@@ -130,7 +130,7 @@ func NamesOf[T plan.Object](all []T) (names []string) {
 // Duration is a time for people: seconds no longer matter after some minutes.
 func Duration(d time.Duration) string {
 	switch {
-	case d >= 100*365*24*time.Hour: // since a time that is not set
+	case d >= 100*365*24*time.Hour, d <= -time.Second: // since a time that is not set, or is in the future
 		return "an unknown time"
 	case d >= 48*time.Hour:
 		return fmt.Sprintf("%d days", int(d.Hours()/24))
