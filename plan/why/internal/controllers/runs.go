@@ -99,6 +99,9 @@ func WhyRunsKeepFailing(w Workload) *finding.Finding {
 	if own != nil && failed == nil {
 		own.Add("%s", found.Text())
 		found = own
+	} else if own != nil && (own.BlockedFor > 0 || own.Reason == found.Reason) {
+		own.Add("the previous run has failed too") // a pod that exists shows more than one that is gone
+		found = own
 	}
 	found.Transient = false
 	return found
