@@ -243,3 +243,23 @@ func TestRecoveredContainer(t *testing.T) {
 		t.Error(answer)
 	}
 }
+
+// TestPodsThatAreDeleted: somebody deletes the only pod again and again, before it is five minutes
+// old. That makes a workload stuck only if its pods fail.
+func TestPodsThatAreDeleted(t *testing.T) {
+	for history, want := range map[string]bool{"version 2": false, "unready image": true} {
+		w := after(t, "Deployment", "scale to 0, "+history)
+		w.Advance(time.Minute)
+		w.do(t, "scale down")
+		isStuck := false
+		for range 5 {
+			for _, d := range []time.Duration{time.Second, 3 * time.Minute} {
+				isStuck = w.answerAfter(d).State == why.Stuck || isStuck
+			}
+			w.do(t, "delete a pod")
+		}
+		if isStuck != want {
+			t.Errorf("%s: Stuck is %t", history, isStuck)
+		}
+	}
+}
