@@ -6,38 +6,37 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/kubeplan/kubeplan/internal/shelltest"
 )
 
 // TestCompletion asks as the shells and kubectl do, with the scripts that the program prints.
 func TestCompletion(t *testing.T) {
 	bin := t.TempDir()
-	if output, err := exec.Command("go", "build", "-o", filepath.Join(bin, "kubectl-kubeplan"), "../../cmd/kubectl-kubeplan").CombinedOutput(); err != nil {
+	if output, err := exec.Command("go", "build", "-o", bin, "../../cmd/kubectl-kubeplan").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
 	for name, script := range map[string]string{
 		"kubeplan":                  "#!/bin/sh\nexec kubectl-kubeplan \"$@\"\n",
 		"kubectl_complete-kubeplan": completions["kubectl"],
-		"kubectl":                   "#!/bin/sh\n[ \"$*\" = 'get deploy -o name --namespace shop' ] && echo deployment.apps/web && echo deployment.apps/db\n",
 	} {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte(script), 0o755); err != nil {
 			t.Fatal(err)
 		}
 	}
 	t.Run("text stays text", func(t *testing.T) { checkBothNames(t, filepath.Join(bin, "kubectl-kubeplan")) })
-	ask := map[string]func(words string) *exec.Cmd{
-		"bash": func(words string) *exec.Cmd {
-			return exec.Command("bash", "-c", `eval "$(kubeplan completion bash)"; compopt() { :; }
+	ask := map[string]func(t *testing.T, words string) *exec.Cmd{
+		"bash": func(t *testing.T, words string) *exec.Cmd {
+			return shelltest.Command(t, "bash", bin, `eval "$(kubeplan completion bash)"; compopt() { :; }
 				COMP_WORDS=(kubeplan `+words+`); COMP_CWORD=$((${#COMP_WORDS[@]}-1)); _kubeplan; printf '%s\n' "${COMPREPLY[@]}"`)
 		},
-		"kubectl": func(words string) *exec.Cmd {
-			return exec.Command("sh", "-c", "kubectl_complete-kubeplan "+words) // kubectl runs this, and nothing else
+		"kubectl": func(t *testing.T, words string) *exec.Cmd {
+			return shelltest.Command(t, "sh", bin, "kubectl_complete-kubeplan "+words) // kubectl runs this, and nothing else
 		},
 	}
 	for program, command := range ask {
 		t.Run(program, func(t *testing.T) {
-			if _, err := exec.LookPath("bash"); err != nil && os.Getenv("KUBEPLAN_CI") == "" {
-				t.Skip(err)
-			}
+			shelltest.Kubectl(t, `[ "$*" = 'get deploy -o name --namespace shop' ] && printf 'deployment.apps/%s\n' web db`)
 			for words, want := range map[string]string{
 				"pre":                               "preview",
 				"why s":                             "sts/",
@@ -47,9 +46,7 @@ func TestCompletion(t *testing.T) {
 				"completion z":                      "zsh",
 				"preview -f ''":                     "",
 			} {
-				run := command(words)
-				run.Env = append(os.Environ(), "PATH="+bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
-				output, err := run.Output()
+				output, err := command(t, words).Output()
 				if err != nil {
 					t.Fatalf("%s: %v", words, err)
 				}

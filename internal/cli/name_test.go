@@ -52,7 +52,6 @@ func checkBothNames(t *testing.T, plugin string) {
 		for _, name := range []string{"kubeplan", "kubectl-kubeplan"} {
 			run := exec.Command(plugin, strings.Fields(command)...)
 			run.Args[0], run.Stdin = name, strings.NewReader(input)
-			run.Env = []string{"PATH="}       // no kubectl
 			output, _ := run.CombinedOutput() // most of the input is refused
 			if !bytes.Contains(output, []byte(usersText)) || bytes.Contains(output, []byte("run kubectl")) {
 				t.Errorf("%s %s does not quote %q:\n%s", name, command, usersText, output)

@@ -16,7 +16,7 @@ var planners = []string{"replicaset", "rollout", "daemonset", "statefulset", "jo
 // layers lists the folders from the bottom up. A package imports only packages of its own layer and
 // of lower ones. A name that ends in "/" includes all folders below it. The first match counts.
 var layers = [][]string{
-	{"plan", "internal/generic", "internal/text", "internal/recordings"},
+	{"plan", "internal/generic", "internal/text", "internal/recordings", "internal/shelltest"},
 	{"internal/planner/"},
 	planners,
 	{"internal/kube/", "internal/objects", "internal/reasons"},

@@ -1,11 +1,11 @@
 package why
 
 import (
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/kubeplan/kubeplan/internal/shelltest"
 	"github.com/kubeplan/kubeplan/internal/text"
 )
 
@@ -15,7 +15,7 @@ func TestRemedyForShell(t *testing.T) {
 	names := []string{"web", "it's", "$(id)", "`id`", "a b", "a;id", "a\nid", "a # b", `a\`, `"`, "*", "~", "-n", "{a,b}", "!!", "a\x1b[31mb", "é", ""}
 	r := Remedy{Command: []string{"kubectl", "-n", "shop", "describe", "pod", "web"}, Note: "is it ready\nid?"}
 	r.Command = append(r.Command, names...)
-	output, err := exec.Command("sh", "-c", "kubectl() { printf '%s\\0' \"$@\"; }\n"+r.String()).CombinedOutput()
+	output, err := shelltest.Command(t, "sh", t.TempDir(), "kubectl() { printf '%s\\0' \"$@\"; }\n"+r.String()).CombinedOutput()
 	if err != nil {
 		t.Fatal(err, string(output))
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/shelltest"
 )
 
 // What a login plugin asks reaches the terminal at once. The errors of kubectl do not.
@@ -64,12 +65,7 @@ func TestReadNames(t *testing.T) {
 
 // A kubectl that hangs is killed at the deadline, also if its child keeps the output open.
 func TestStopAt(t *testing.T) {
-	folder := t.TempDir()
-	script := "#!/bin/sh\n[ $1 = quick ] && echo done && exit\nsleep 5\necho late\n"
-	if err := os.WriteFile(filepath.Join(folder, "kubectl"), []byte(script), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("PATH", folder+string(filepath.ListSeparator)+os.Getenv("PATH"))
+	shelltest.Kubectl(t, "[ $1 = quick ] && echo done && exit\nsleep 5\necho late\n")
 	runner := &Runner{Terminal: io.Discard}
 	runner.StopAt(time.Now().Add(100 * time.Millisecond))
 	if output, err := runner.Run([]byte{}, "get"); err == nil || !strings.Contains(err.Error(), "not answered in time") {
@@ -110,14 +106,19 @@ func TestNamespaceInAPod(t *testing.T) {
 	}
 }
 
+// Only without KUBECTL_PATH is the PATH searched. Package shelltest relies on that.
 func TestKubectlPath(t *testing.T) {
-	program := filepath.Join(t.TempDir(), "k")
-	if err := os.WriteFile(program, []byte("#!/bin/sh\necho mine\n"), 0o755); err != nil {
+	ofAllTests := os.Getenv("KUBECTL_PATH")
+	inPath, named, broken := shelltest.Kubectl(t, "echo in PATH"), shelltest.Kubectl(t, "echo named"), shelltest.Kubectl(t, "")
+	if err := os.Chmod(broken, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("PATH", t.TempDir())
-	t.Setenv("KUBECTL_PATH", program)
-	if output, err := (&Runner{Terminal: io.Discard}).Run([]byte{}, "get"); err != nil || string(output) != "mine\n" {
-		t.Errorf("got %q and the error %v", output, err)
+	t.Setenv("PATH", filepath.Dir(inPath))
+	for _, test := range []struct{ path, want string }{{"", "in PATH\n"}, {named, "named\n"}, {broken, ""}, {ofAllTests, ""}} {
+		t.Setenv("KUBECTL_PATH", test.path)
+		output, err := (&Runner{Terminal: io.Discard}).Run([]byte{}, "get")
+		if string(output) != test.want || (err != nil) != (test.want == "") {
+			t.Errorf("KUBECTL_PATH=%s: got %q and the error %v", test.path, output, err)
+		}
 	}
 }
