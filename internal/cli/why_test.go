@@ -231,3 +231,22 @@ status:
 		}
 	}
 }
+
+// TestWhyFailureLoops asks about dumps from real kubelets, in which the failing pod is new or gone.
+func TestWhyFailureLoops(t *testing.T) {
+	for _, c := range []struct{ file, object, now, want string }{
+		{"deadline-hides-secret", "cj/app -n l02", "01:31:51", `^Stuck: .*before its pod started. Secret login`},
+		{"previous-run-hides-log", "cj/app -n l05", "01:32:35", `^Stuck: .*cache_mode.*previous run has failed too`},
+		{"job-pods-are-deleted", "job/app -n l11", "01:35:03", `^Stuck: .*Secret login`},
+		{"never-ready-and-deleted", "deploy/app -n l13", "01:26:57", `^Stuck: the readiness probe.*\s4 pods were replaced`},
+		{"scheduler-is-fine", "deploy/app -n f03", "01:18:48", `^Stuck: Evicted: .*sizeLimit.*none stayed ready`},
+		{"scheduler-is-fine", "pod/app-6fb78bfdf4-27ww6 -n f03", "01:18:48", `^On its way: `},
+		{"fix-does-not-roll", "sts/app -n f07", "01:31:39", `(?s)^Blocked for 1m38s: .*\$ kubectl -n f07 delete pod app-0`},
+	} {
+		p, stdout, stderr := newProgram("")
+		p.run(strings.Fields("why " + c.object + " --now 2026-12-30T" + c.now + "Z --from testdata/loops/" + c.file + ".yaml"))
+		if !regexp.MustCompile(c.want).MatchString(stdout.String()) {
+			t.Errorf("%s: want %s:\n%s%s", c.file, c.want, stdout, stderr)
+		}
+	}
+}
