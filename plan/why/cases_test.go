@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -42,6 +43,9 @@ func TestCases(t *testing.T) {
 			line, _, _ := strings.Cut(answer.String(), "\n")
 			if first, _, _ := strings.Cut(line, ". "); utf8.RuneCountInString(line) > 160 && len(first) >= 80 {
 				t.Errorf("the first line has more than 160 columns: %s", line)
+			}
+			if again := Explain(cluster, find(t, cluster, want.why)); !reflect.DeepEqual(again, answer) {
+				t.Errorf("the same input gives another answer:\n%s", again)
 			}
 			for _, problem := range want.compare(answer) {
 				t.Error(problem)
