@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -49,8 +50,8 @@ func bindClaims(set statefulSet, found observedPods, volumes []*corev1.Persisten
 // isFreeFor reports whether no other claim has the volume, and the volume is not about to be
 // deleted.
 func isFreeFor(v *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) bool {
-	if ref := v.Spec.ClaimRef; ref != nil {
-		return v.DeletionTimestamp == nil && ref.Namespace == claim.Namespace && ref.Name == claim.Name && (ref.UID == "" || ref.UID == claim.UID)
+	if v.Spec.ClaimRef != nil {
+		return v.DeletionTimestamp == nil && reservations.IsFor(v, claim)
 	}
 	return v.DeletionTimestamp == nil && (v.Status.Phase == corev1.VolumeAvailable || v.Status.Phase == "")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -120,12 +121,6 @@ func bindsLate(class *storagev1.StorageClass) bool {
 	return class != nil && generic.Deref(class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer
 }
 
-// IsReservedFor reports whether the claimRef of a volume names a claim.
-func IsReservedFor(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) bool {
-	ref := volume.Spec.ClaimRef
-	return ref != nil && ref.Namespace == claim.Namespace && ref.Name == claim.Name && (ref.UID == "" || ref.UID == claim.UID)
-}
-
 // VolumeFor returns the existing volume that a claim gets, or nil: the volume that is reserved for
 // the claim, or else the smallest that fits. If a node is given, it must be able to mount the
 // volume.
@@ -135,7 +130,7 @@ func (c *Cluster) VolumeFor(claim *corev1.PersistentVolumeClaim, node *corev1.No
 
 func bestVolume(volumes []*corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim, node *corev1.Node) (best *corev1.PersistentVolume) {
 	for _, volume := range volumes {
-		isReserved := IsReservedFor(volume, claim)
+		isReserved := reservations.IsFor(volume, claim)
 		if volume.Spec.ClaimRef != nil && !isReserved || len(Mismatches(volume, claim)) > 0 {
 			continue
 		}
@@ -159,7 +154,7 @@ func Mismatches(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeC
 		refusals = append(refusals, Refusal{Rule: VolumeMismatch, Key: field, Message: fmt.Sprintf(format, args...), Objects: []plan.Object{volume}})
 		return &refusals[len(refusals)-1]
 	}
-	has, wants, isReserved := &volume.Spec, &claim.Spec, IsReservedFor(volume, claim)
+	has, wants, isReserved := &volume.Spec, &claim.Spec, reservations.IsFor(volume, claim)
 	if ref := has.ClaimRef; ref != nil && !isReserved {
 		refuse("claimRef", "the volume is reserved for another PVC, %s/%s", ref.Namespace, ref.Name)
 	}

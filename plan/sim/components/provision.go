@@ -8,6 +8,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 )
 
 // newVolume is what the provisioner of a class makes for a claim. The node is that of the pod, if
@@ -24,7 +25,7 @@ func newVolume(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClas
 			PersistentVolumeReclaimPolicy: generic.Deref(class.ReclaimPolicy, corev1.PersistentVolumeReclaimDelete),
 			VolumeMode:                    claim.Spec.VolumeMode,
 			VolumeAttributesClassName:     claim.Spec.VolumeAttributesClassName,
-			ClaimRef:                      referTo(claim),
+			ClaimRef:                      reservations.To(claim),
 			NodeAffinity:                  reach(class, node, cluster),
 			PersistentVolumeSource: corev1.PersistentVolumeSource{
 				CSI: &corev1.CSIPersistentVolumeSource{Driver: class.Provisioner, VolumeHandle: name},

@@ -11,6 +11,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -34,7 +35,7 @@ func BindClaims(_ time.Time, view View) plan.Result {
 		node := scheduling.Find[*corev1.Node](cluster, "", claim.Annotations[scheduling.SelectedNode])
 		volume, class := cluster.VolumeFor(claim, node), cluster.ClassOf(claim)
 		switch {
-		case volume != nil && scheduling.IsReservedFor(volume, claim): // it need not wait for a pod
+		case volume != nil && reservations.IsFor(volume, claim): // it need not wait for a pod
 			actions = append(actions, plan.Bind{Object: plan.RefTo(claim), To: plan.RefTo(volume)})
 		case node == nil && cluster.WaitsForConsumer(claim):
 		case volume != nil:
@@ -61,9 +62,9 @@ func KeepVolumes(_ time.Time, view View) plan.Result {
 				actions = append(actions, removeFinalizer(claim, ClaimProtection))
 			}
 			return false, never
-		case volume != nil && (volume.Spec.ClaimRef == nil || scheduling.IsReservedFor(volume, claim) && volume.Spec.ClaimRef.UID == ""):
+		case volume != nil && reservations.IsNeeded(volume, claim):
 			actions = append(actions, reserve(volume, claim))
-		case volume != nil && scheduling.IsReservedFor(volume, claim):
+		case volume != nil && reservations.IsFor(volume, claim):
 			phase = corev1.ClaimBound
 		case volume == nil && phase == corev1.ClaimBound && isKnown(view, "PersistentVolume"):
 			phase = corev1.ClaimLost
@@ -113,11 +114,5 @@ func isUsed(claim *corev1.PersistentVolumeClaim, view View) bool {
 }
 
 func reserve(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) plan.Update {
-	return update(volume, func(after *corev1.PersistentVolume) { after.Spec.ClaimRef = referTo(claim) })
-}
-
-func referTo(claim *corev1.PersistentVolumeClaim) *corev1.ObjectReference {
-	return &corev1.ObjectReference{
-		APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID,
-	}
+	return update(volume, func(after *corev1.PersistentVolume) { after.Spec.ClaimRef = reservations.To(claim) })
 }
