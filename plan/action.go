@@ -72,8 +72,9 @@ type Delete struct {
 
 // Bind binds a PersistentVolumeClaim to a volume (it sets spec.volumeName), or a pod to a node (it
 // creates the binding subresource). Of the six planners, only the StatefulSet planner returns a
-// Bind: for claims, with the policy BindClaims. No planner binds pods. That is the job of a
-// scheduler, such as the simulated one, or of your host.
+// Bind: for claims, with the policy BindClaims, after an earlier plan has reserved the volume with
+// an [Update]. No planner binds pods. That is the job of a scheduler, such as the simulated one, or
+// of your host.
 type Bind struct {
 	Object, To Ref
 }

@@ -48,6 +48,8 @@ func TestEdgeValuesOccur(t *testing.T) {
 
 		"PersistentVolumeClaim.metadata.deletionTimestamp":    {set},
 		"PersistentVolumeClaim.metadata.ownerReferences.kind": {"Pod", "StatefulSet", "Deployment"},
+
+		"PersistentVolume.spec.claimRef.uid": {"uid-of-data-web-0", "uid-of-a-former-claim"},
 	})
 }
 

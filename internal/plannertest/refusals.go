@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -163,6 +164,8 @@ func (s *refusingServer) refusal(a plan.Action) error {
 		return apiserver.OverQuota(target)
 	case !s.isFlaky:
 		return nil
+	case target.Kind == "PersistentVolume": // Forbidden would mean a missing permission, which lasts
+		passing = []error{nil, apierrors.NewBadRequest("denied by a webhook"), apiserver.Modified(target)}
 	case creates: // a creation has no conflict
 		passing = slices.Delete(passing, 3, 4)
 	}

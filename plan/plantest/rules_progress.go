@@ -196,8 +196,10 @@ func (s Subject) checkRefusal(t *rapid.T) {
 	})
 	stuck := at // the victim still exists
 	repeat(s.Rounds, func(a plan.Action) fate {
-		sameVerb := reflect.TypeOf(a) == reflect.TypeOf(victim)
-		if a.Target() != victim.Target() && (sameVerb || isStatus) && (s.Follows == nil || !s.Follows(stuck, a, victim)) {
+		late, cause := asBind(a), asBind(victim)
+		sameVerb := reflect.TypeOf(late) == reflect.TypeOf(cause)
+		isOther := a.Target() != victim.Target() && late.Target() != cause.Target()
+		if isOther && (sameVerb || isStatus) && (s.Follows == nil || !s.Follows(stuck, late, cause)) {
 			t.Fatalf("%q was not done until the API server accepted %q. %s\nThe refusals began in %#v", a, victim, adviceOnRefusals, first)
 		}
 		return answered

@@ -18,7 +18,7 @@ rules:
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""] # optional, and not possible in a Role: for a warning if two volumes share a directory
   resources: [persistentvolumes]
-  verbs: [get, list, watch]
+  verbs: [get, list, watch, patch] # only the policy bindClaims needs patch
 - apiGroups: [apps]
   resources: [controllerrevisions]
   verbs: [get, list, watch, create, patch, delete]

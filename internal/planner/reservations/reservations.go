@@ -5,6 +5,9 @@ package reservations
 
 import (
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 // To returns the claimRef for exactly this claim.
@@ -24,4 +27,26 @@ func IsFor(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim)
 // claim.
 func IsNeeded(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) bool {
 	return volume.Spec.ClaimRef == nil || IsFor(volume, claim) && volume.Spec.ClaimRef.UID != claim.UID
+}
+
+// ByController is the annotation that tells a controller's reservation from a user's. The volume
+// controller of Kubernetes may choose another volume for the claim at the same time. It then frees
+// the unused volume, but only if that volume has the annotation.
+const ByController = "pv.kubernetes.io/bound-by-controller"
+
+// Update reserves a volume for a claim. Of several updates of one resourceVersion, only one
+// succeeds.
+func Update(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) plan.Update {
+	reserved := volume.DeepCopy()
+	reserved.Spec.ClaimRef = To(claim)
+	if volume.Spec.ClaimRef == nil && claim.Spec.VolumeName == "" {
+		metav1.SetMetaDataAnnotation(&reserved.ObjectMeta, ByController, "yes")
+	}
+	return plan.Update{
+		Before: volume.DeepCopy(),
+		After:  reserved,
+		Events: plan.Events{
+			Refused: plan.Warning("FailedReserve", "cannot reserve PersistentVolume %s for claim %s: ", volume.Name, claim.Name),
+		},
+	}
 }

@@ -51,8 +51,11 @@ metadata:
   name: kubeplan-controllers
 rules:
 - apiGroups: [""]
-  resources: [nodes, persistentvolumes]
+  resources: [nodes]
   verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [persistentvolumes]
+  verbs: [get, list, watch, patch] # the policy bindClaims reserves a volume with a patch
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]
