@@ -10,6 +10,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -106,7 +107,7 @@ func decideFate(ds daemonSet, n *daemonNode, p *daemonPod, isDelayed bool) (_ fa
 // last.
 func deletePods(ds daemonSet, changes podChanges, undone []plan.Undone) plan.Result {
 	result := plan.Result{Events: changes.events}
-	for _, pod := range first(ds.burst, plan.RetryLast(changes.delete, undone, isDeletionOf)) {
+	for _, pod := range first(ds.burst, refusals.Last[plan.Delete](changes.delete, undone)) {
 		result.Actions = append(result.Actions, pods.Delete(pod.Pod, pod.reason))
 	}
 	return result
@@ -118,7 +119,7 @@ func createPods(ds daemonSet, nodes []string, history revisionHistory, observed 
 	if len(nodes) == 0 || !history.exists || plan.NamespaceTerminating(observed.Undone...) {
 		return plan.Result{}
 	}
-	nodes = first(ds.burst, plan.RetryLast(nodes, observed.Undone, isCreationOn))
+	nodes = first(ds.burst, refusedNodesLast(nodes, observed.Undone))
 	var creates []plan.Action
 	generator := names.NewGenerator(ds, observed.Pods, observed.Undone)
 	for _, node := range nodes {
@@ -132,13 +133,14 @@ func createPods(ds daemonSet, nodes []string, history revisionHistory, observed 
 	return plan.Result{Actions: creates}
 }
 
-func isDeletionOf[T metav1.Object](pod T, a plan.Action) bool {
-	_, deletes := a.(plan.Delete)
-	return deletes && plan.Targets(pod, a)
-}
-
-func isCreationOn(node string, a plan.Action) bool {
-	create, _ := a.(plan.Create)
-	pod, ok := create.Object.(*corev1.Pod)
-	return ok && nodematch.TargetNode(pod) == node
+// refusedNodesLast moves the nodes to the end on which the API server has refused to create a pod.
+func refusedNodesLast(nodes []string, undone []plan.Undone) []string {
+	places := refusals.Places(undone, func(a plan.Action) (node string, counts bool) {
+		create, _ := a.(plan.Create)
+		if pod, isPod := create.Object.(*corev1.Pod); isPod {
+			return nodematch.TargetNode(pod), true
+		}
+		return "", false
+	})
+	return refusals.Sorted(nodes, func(node string) int { return places[node] })
 }

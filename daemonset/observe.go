@@ -11,6 +11,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -67,6 +68,7 @@ func observe(ds daemonSet, observed Observed, history revisionHistory) observedO
 		}
 		return byName[name]
 	}
+	refused := refusals.Of[plan.Action](observed.Undone)
 	for _, p := range observed.Pods {
 		switch ds.owner.Classify(p) {
 		case owners.ToRelease:
@@ -74,7 +76,7 @@ func observe(ds daemonSet, observed Observed, history revisionHistory) observedO
 		case owners.Orphan:
 			found.orphans = append(found.orphans, p)
 			found.hashes[p.Labels[hashLabel]] = true
-			if !plan.IsRefused(p, observed.Undone) {
+			if !refused.Has(p) {
 				nodeOf(p).hasOrphan = true
 			}
 		case owners.Ours:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -17,6 +18,7 @@ func rollingUpdate(ds daemonSet, nodes []*daemonNode, undone []plan.Undone) podC
 	if ds.onDelete {
 		return podChanges{}
 	}
+	refused := refusals.Of[plan.Action](undone)
 	desired, unavailable := 0, 0 // nodes
 	for _, n := range nodes {
 		if n.shouldRun {
@@ -28,7 +30,7 @@ func rollingUpdate(ds daemonSet, nodes []*daemonNode, undone []plan.Undone) podC
 		// Without a surge, Kubernetes also counts a node as unavailable if the node should not run
 		// a pod and a pod still terminates there. Do not count the node if the API server has
 		// refused to delete the pod: that pod would block the update forever.
-		isAwaited := func(p daemonPod) bool { return p.fate != deleted || !plan.IsRefused(p.Pod, undone) }
+		isAwaited := func(p daemonPod) bool { return p.fate != deleted || !refused.Has(p.Pod) }
 		isCounted := n.shouldRun || !ds.surges && n.node != nil && slices.ContainsFunc(n.pods, isAwaited)
 		isAvailable := func(p daemonPod) bool { return p.exists() && p.available }
 		if isCounted && !slices.ContainsFunc(n.pods, isAvailable) {
@@ -56,7 +58,7 @@ func (p *daemonPod) isReplacedBy(updated *daemonPod) bool {
 
 // removeAvailable deletes available old pods, at most limit of them.
 func (c *podChanges) removeAvailable(old []*daemonPod, limit int, undone []plan.Undone, reason string) {
-	for _, p := range first(limit, plan.RetryLast(old, undone, isDeletionOf)) {
+	for _, p := range first(limit, refusals.Last[plan.Delete](old, undone)) {
 		c.remove(p, reason)
 	}
 }
@@ -125,7 +127,7 @@ func createThenDelete(nodes []*daemonNode, maxSurge, unavailable int, undone []p
 	// The limit leaves as many misplaced pods as there are nodes without an available pod.
 	changes.removeAvailable(misplaced, len(misplaced)-unavailable, undone,
 		"it should not run on its node, and enough other nodes have an available pod")
-	changes.create = append(changes.create, first(maxSurge, plan.RetryLast(candidates, undone, isCreationOn))...)
+	changes.create = append(changes.create, first(maxSurge, refusedNodesLast(candidates, undone))...)
 	return changes
 }
 

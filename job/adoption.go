@@ -11,6 +11,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -18,9 +19,10 @@ import (
 // without these pods. But it waits for a success that it has yet to count, as Kubernetes does.
 // Otherwise it would repeat that work, or fail an index that has succeeded.
 func withoutRefused(orphans []pod, undone []plan.Undone) []pod {
+	refused := refusals.Of[plan.Action](undone)
 	return generic.Without(orphans, func(p pod) bool {
 		isUncountedSuccess := p.tracked && p.Status.Phase == corev1.PodSucceeded
-		return plan.IsRefused(p, undone) && !isUncountedSuccess
+		return refused.Has(p) && !isUncountedSuccess
 	})
 }
 

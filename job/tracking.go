@@ -10,6 +10,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -136,19 +137,20 @@ func untrackCounted(s state, countable []pod, undone []plan.Undone) plan.Result 
 	if s.DeletionTimestamp != nil {
 		countable = slices.Concat(countable, s.found.active)
 	}
+	unrefused := generic.Filter(undone, func(u plan.Undone) bool { return u.Refusal == nil })
 	return updateEach(s.job, countable, undone, untrack, func(p pod) bool {
-		isOver := p.succeeded() || p.failed || s.end.announced || s.DeletionTimestamp != nil || removalMetConflict(p, undone)
+		isOver := p.succeeded() || p.failed || s.end.announced || s.DeletionTimestamp != nil || removalMetConflict(p, unrefused)
 		return p.tracked && isOver && !s.mustRecord(p)
 	})
 }
 
 // removalMetConflict reports whether the last plan tried to remove the finalizer of a pod that had
 // changed in the meantime.
-func removalMetConflict(p pod, undone []plan.Undone) bool {
-	return slices.ContainsFunc(undone, func(u plan.Undone) bool {
+func removalMetConflict(p pod, unrefused []plan.Undone) bool {
+	return slices.ContainsFunc(unrefused, func(u plan.Undone) bool {
 		update, _ := u.Action.(plan.Update)
 		after, isPod := update.After.(*corev1.Pod)
-		return isPod && plan.Targets(p, update) && u.Refusal == nil && !hasFinalizer(after)
+		return isPod && plan.Targets(p, update) && !hasFinalizer(after)
 	})
 }
 
@@ -191,7 +193,7 @@ func updateEach(j job, list []pod, undone []plan.Undone, update func(*corev1.Pod
 	var updates []plan.Action
 	selected := generic.Filter(list, isSelected)
 	slices.SortFunc(selected, byIndex)
-	selected = plan.RetryLast(selected, undone, plan.Targets)
+	selected = refusals.Last[plan.Action](selected, undone)
 	for _, p := range selected[:min(len(selected), j.burst)] {
 		updates = append(updates, update(p.Pod))
 	}

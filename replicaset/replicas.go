@@ -8,6 +8,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -16,7 +17,8 @@ import (
 // adoption the API server has refused. Otherwise these orphans would count as replicas, and no pod
 // would be created in their place. If no pod is missing, the plan tries to adopt them again.
 func toAdopt(rs replicaSet, found observedPods, undone []plan.Undone) []*corev1.Pod {
-	adoptable := generic.Without(found.orphans, func(pod *corev1.Pod) bool { return plan.IsRefused(pod, undone) })
+	refused := refusals.Of[plan.Action](undone)
+	adoptable := generic.Without(found.orphans, func(pod *corev1.Pod) bool { return refused.Has(pod) })
 	if len(found.active)+len(adoptable) < rs.replicas {
 		return adoptable
 	}
@@ -46,7 +48,7 @@ func deleteSurplus(rs replicaSet, found observedPods, observed Observed) plan.Re
 		return plan.Result{}
 	}
 	victims := chooseVictims(rs, generic.Without(found.active, rs.keeps), found.kept, count, observed)
-	victims = plan.RetryLast(victims, observed.Undone, plan.Targets)
+	victims = refusals.Last[plan.Action](victims, observed.Undone)
 
 	var deletes []plan.Action
 	exist := text.Phrase(len(found.active), "pod exists", "pods exist")

@@ -12,6 +12,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/internal/planner/templates"
 	"github.com/kubeplan/kubeplan/plan"
@@ -36,13 +37,14 @@ type replicaSets struct {
 
 func observe(d deployment, observed Observed) replicaSets {
 	sets := replicaSets{pods: observed.Pods}
+	refused := refusals.Of[plan.Action](observed.Undone)
 	for _, rs := range observed.ReplicaSets {
 		switch d.owner.Classify(rs) {
 		case owners.Ours:
 			sets.old = append(sets.old, rs)
 		case owners.Orphan:
 			sets.orphans = append(sets.orphans, rs)
-			sets.awaitAdoption = sets.awaitAdoption || !plan.IsRefused(rs, observed.Undone)
+			sets.awaitAdoption = sets.awaitAdoption || !refused.Has(rs)
 		case owners.ToRelease:
 			sets.released = append(sets.released, rs)
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -78,7 +79,8 @@ func oneAfterRefusal(growth plan.Result, undone []plan.Undone) plan.Result {
 		return growth
 	}
 	resizes, waits := generic.Filter(growth.Actions, isResize), generic.Without(growth.Actions, isResize)
-	resizes = plan.RetryLast(resizes, undone, func(a, refused plan.Action) bool { return a.Target() == refused.Target() })
+	places := refusals.ByTarget(undone)
+	resizes = refusals.Sorted(resizes, func(a plan.Action) int { return places[a.Target()] })
 	return plan.Result{Actions: slices.Concat(resizes[:min(1, len(resizes))], waits)}
 }
 

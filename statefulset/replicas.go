@@ -8,7 +8,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -60,8 +62,12 @@ func createMissing(set statefulSet, found observedPods, history revisionHistory,
 			blocked = append(blocked, step)
 		}
 	}
-	steps = plan.RetryLast(steps, undone, func(step plan.Result, refused plan.Action) bool {
-		return slices.ContainsFunc(step.Actions, func(a plan.Action) bool { return a.Target() == refused.Target() })
+	places := refusals.ByTarget(undone)
+	steps = refusals.Sorted(steps, func(step plan.Result) (last int) {
+		for _, a := range step.Actions {
+			last = max(last, places[a.Target()])
+		}
+		return last
 	})
 	return plan.Assemble(append(steps[:min(len(steps), set.burst)], blocked...)...)
 }
@@ -72,7 +78,7 @@ func compareOrdinal(pod member, ordinal int) int { return cmp.Compare(pod.ordina
 // claims, and a later plan creates the pod.
 func createReplica(set statefulSet, found observedPods, history revisionHistory, ordinal int) plan.Result {
 	name := set.podName(ordinal)
-	if slices.Contains(found.orphans, found.nameConflicts[ordinal]) {
+	if pod := found.nameConflicts[ordinal]; pod != nil && set.owner.Classify(pod) == owners.Orphan {
 		return plan.Result{} // the pod exists and is adopted
 	}
 	claims := plan.Assemble(createClaims(set, found, name), checkClaims(set, found, name))
@@ -133,10 +139,7 @@ func deletePod(set statefulSet, pod podToDelete, labelsProtect bool) plan.Delete
 // update, and then those with a refused deletion. An update is refused anew in each plan. By the
 // age of the refusals alone, its pod would stay behind a pod that can never be deleted.
 func refusedLast[P metav1.Object](list []P, undone []plan.Undone) []P {
-	return plan.RetryLast(plan.RetryLast(list, undone, plan.Targets), undone, func(pod P, a plan.Action) bool {
-		_, deletes := a.(plan.Delete)
-		return deletes && plan.Targets(pod, a)
-	})
+	return refusals.Last[plan.Delete](refusals.Last[plan.Action](list, undone), undone)
 }
 
 // finishedPods returns the pods in range that will never run again. Each such pod is recreated,

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -47,10 +48,16 @@ func inOrderOfRetries(set statefulSet, found observedPods, candidates []podToDel
 	if slices.ContainsFunc(candidates, isHeld) {
 		return candidates // the plan only names one of these in a Wait, which a refusal must not change
 	}
-	return plan.RetryLast(refusedLast(candidates, undone), undone, func(pod podToDelete, a plan.Action) bool {
+	places := refusals.Places(undone, func(a plan.Action) (pod string, counts bool) {
 		target := a.Target()
-		isItsClaim := target.Kind == "PersistentVolumeClaim" && strings.HasSuffix(target.Name, "-"+pod.Name)
-		return isItsClaim && !isResize(a) && !claimsAllowDeletion(set, found, pod.member)
+		at := strings.LastIndex(target.Name, "-"+set.Name+"-")
+		return target.Name[at+1:], at >= 0 && target.Kind == "PersistentVolumeClaim" && !isResize(a)
+	})
+	return refusals.Sorted(refusedLast(candidates, undone), func(pod podToDelete) int {
+		if place := places[pod.Name]; place > 0 && !claimsAllowDeletion(set, found, pod.member) {
+			return place
+		}
+		return 0
 	})
 }
 

@@ -268,9 +268,8 @@ func (write Write) isMissing(ctx context.Context, server Server, view View) bool
 // carryOut sends the actions. It sends the status last, as the controllers of Kubernetes do. It
 // returns the delay after which to try again what was not done, and 0 if all was done.
 func (w *Workload) carryOut(ctx context.Context, apiServer Server, actions []plan.Action) (retry time.Duration) {
-	server := &patientServer{Server: apiServer}
+	server := &roundServer{Server: apiServer, sent: map[plan.Ref]bool{}}
 	earlier := last(maxRefusals, generic.Filter(w.Undone, isRefusal))
-	w.Undone = slices.Clone(earlier) // send drops the refusal of an object that it tries again
 	var statuses, others []plan.Action
 	creations := map[string][]plan.Action{} // by kind
 	for _, a := range actions {
@@ -295,18 +294,22 @@ func (w *Workload) carryOut(ctx context.Context, apiServer Server, actions []pla
 		return 0
 	}
 
-	fresh := newRefusals(earlier, undone)
+	fresh, repeated := compareRefusals(earlier, undone)
 	// An action that is refused for the first time must not inherit the long backoff of a lasting
 	// refusal. If an earlier refusal is not repeated, the planner may only be trying the same
 	// refused objects one after the other, and the backoff has to stay.
-	if len(fresh) > 0 && len(newRefusals(undone, earlier)) == 0 {
+	if len(fresh) > 0 && len(repeated) == len(earlier) {
 		w.RefusedRounds = min(w.RefusedRounds, roundsUntilMaxDelay)
 	}
 	retry = w.backOff()
 	// No refusal is new, so the planner has no other object to try. Keep only the refusals that
-	// this round has repeated. The others expire: see the example in refusals.go.
+	// this round has repeated: the planner needs them to choose a name that was not refused yet.
+	// The others expire: see the example in refusals.go. So does the earlier refusal of each object
+	// that was tried again.
 	if len(fresh) == 0 {
-		w.Undone = repeatedRefusals(w.Undone, undone)
+		w.Undone = last(maxRepeated, withoutTargets(repeated, server.sent))
+	} else {
+		w.Undone = withoutTargets(earlier, server.sent)
 	}
 	if slices.ContainsFunc(fresh, isAboutOneObject) {
 		retry = min(retry, maxDelayAfterNewRefusal)
@@ -328,14 +331,19 @@ func (w *Workload) backOff() time.Duration {
 	return w.delay(w.RefusedRounds)
 }
 
-// patientServer remembers the delay that the API server has requested with Retry-After.
-type patientServer struct {
+// roundServer remembers the targets of one round, and the delay that the API server has requested
+// with Retry-After.
+type roundServer struct {
 	Server
+	sent       map[plan.Ref]bool
 	retryAfter time.Duration
 }
 
-func (s *patientServer) Send(ctx context.Context, actions []plan.Action) []Answer {
+func (s *roundServer) Send(ctx context.Context, actions []plan.Action) []Answer {
 	answers := s.Server.Send(ctx, actions)
+	for _, a := range actions {
+		s.sent[a.Target()] = true
+	}
 	for _, answer := range answers {
 		if seconds, isAsked := apierrors.SuggestsClientDelay(answer.Err); isAsked {
 			s.retryAfter = max(s.retryAfter, time.Duration(seconds)*time.Second)
@@ -388,11 +396,10 @@ func (w *Workload) send(ctx context.Context, server Server, batch []plan.Action)
 	}
 	answers := server.Send(ctx, batch)
 	for i, a := range batch {
-		target, answer := a.Target(), Answer{Err: errors.New("no answer")}
+		answer := Answer{Err: errors.New("no answer")}
 		if i < len(answers) {
 			answer = answers[i]
 		}
-		w.Undone = slices.DeleteFunc(w.Undone, func(u plan.Undone) bool { return u.Action.Target() == target })
 		done, refusal := w.handleAnswer(a, answer)
 		if !done {
 			undone = append(undone, plan.Undone{Action: a, Refusal: refusal})

@@ -1,7 +1,7 @@
 package host
 
 import (
-	"reflect"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -43,44 +43,80 @@ const (
 
 func isRefusal(u plan.Undone) bool { return u.Refusal != nil }
 
-// newRefusals returns the refusals of a round that repeat no earlier refusal.
-func newRefusals(earlier, round []plan.Undone) []plan.Undone {
-	return generic.Filter(round, func(u plan.Undone) bool { return isRefusal(u) && !hasRefusalLike(earlier, u) })
+// compareRefusals returns the refusals of a round that repeat no earlier refusal, and the earlier
+// refusals that the round has repeated. Two refusals are alike if they have the same target, or if
+// they create interchangeable objects.
+func compareRefusals(earlier, round []plan.Undone) (fresh, repeated []plan.Undone) {
+	round = generic.Filter(round, isRefusal)
+	before, now := keysOf(earlier), keysOf(round)
+	for i, u := range round {
+		if !before.has(now.keys[i]) {
+			fresh = append(fresh, u)
+		}
+	}
+	for i, u := range earlier {
+		if now.has(before.keys[i]) {
+			repeated = append(repeated, u)
+		}
+	}
+	return fresh, repeated
 }
 
-// repeatedRefusals returns the earlier refusals that a round has repeated. The planner still needs
-// them to choose a name that was not refused yet.
-func repeatedRefusals(earlier, round []plan.Undone) []plan.Undone {
-	repeated := generic.Filter(earlier, func(u plan.Undone) bool { return hasRefusalLike(round, u) })
-	return last(maxRepeated, repeated)
+type refusalKey struct {
+	target  plan.Ref
+	content string // see interchangeable
 }
 
-func hasRefusalLike(list []plan.Undone, u plan.Undone) bool {
-	return slices.ContainsFunc(list, func(other plan.Undone) bool {
-		return isRefusal(other) && (other.Action.Target() == u.Action.Target() || createTheSame(other.Action, u.Action))
-	})
+// refusalKeys are the keys of a list, in its order and as sets. A list may have thousands of
+// refusals, so no refusal is compared with each other one.
+type refusalKeys struct {
+	keys     []refusalKey
+	targets  map[plan.Ref]bool
+	contents map[string]bool
 }
 
-// createTheSame reports whether two actions create interchangeable objects: pods, or objects with a
-// generateName, that differ only in their names. For example, a ReplicaSet exceeds a quota, and
-// tries a new pod name in each plan. If each name counted as a new refusal, the host would never
-// back off.
+func keysOf(list []plan.Undone) refusalKeys {
+	all := refusalKeys{targets: map[plan.Ref]bool{}, contents: map[string]bool{}}
+	for _, u := range list {
+		key := refusalKey{target: u.Action.Target(), content: interchangeable(u.Action)}
+		all.keys = append(all.keys, key)
+		all.targets[key.target] = true
+		all.contents[key.content] = key.content != ""
+	}
+	return all
+}
+
+func (r refusalKeys) has(key refusalKey) bool {
+	return r.targets[key.target] || r.contents[key.content]
+}
+
+// interchangeable returns the content of a new object without its name, if the object is a pod or
+// has a generateName. For other actions it returns "". For example, a ReplicaSet exceeds a quota,
+// and tries a new pod name in each plan. If each name counted as a new refusal, the host would
+// never back off.
 //
 // The objects of a StatefulSet are not interchangeable. Its pods also differ in their host names.
 // Its claims differ only in their names, so other kinds than pods need a generateName.
-func createTheSame(a, b plan.Action) bool {
-	first, _ := a.(plan.Create)
-	second, _ := b.(plan.Create)
-	if first.Object == nil || second.Object == nil {
-		return false
+func interchangeable(a plan.Action) string {
+	create, _ := a.(plan.Create)
+	if pod, isPod := create.Object.(*corev1.Pod); isPod {
+		unnamed := *pod
+		unnamed.Name = ""
+		data, _ := unnamed.Marshal() // it cannot fail, and is much faster than JSON
+		return string(data)
 	}
-	_, isPod := first.Object.(*corev1.Pod)
-	if !isPod && first.Object.GetGenerateName() == "" {
-		return false
+	if create.Object == nil || create.Object.GetGenerateName() == "" {
+		return ""
 	}
-	renamed := generic.DeepCopy(first.Object)
-	renamed.SetName(second.Object.GetName())
-	return reflect.DeepEqual(renamed, second.Object)
+	unnamed := generic.DeepCopy(create.Object)
+	unnamed.SetName("")
+	data, _ := json.Marshal(unnamed) // no client could have sent an object for which this fails
+	return a.Target().Kind + string(data)
+}
+
+// withoutTargets removes the actions for some objects from a list.
+func withoutTargets(list []plan.Undone, targets map[plan.Ref]bool) []plan.Undone {
+	return slices.DeleteFunc(list, func(u plan.Undone) bool { return targets[u.Action.Target()] })
 }
 
 // isAboutOneObject reports whether the API server may accept other objects after this refusal. An

@@ -1,4 +1,5 @@
-// Package refusals distinguishes permanent errors of the API server from temporary errors.
+// Package refusals distinguishes permanent errors of the API server from temporary errors, and
+// moves refused objects to the end of a list.
 package refusals
 
 import (
