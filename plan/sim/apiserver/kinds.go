@@ -102,10 +102,15 @@ func (s *Server) collectionOf(kind metav1.TypeMeta) collection {
 	return s.custom[groupKind(kind)]
 }
 
-// put replaces an object of its kind, or removes it.
+// put writes an object, or removes it.
 func (s *Server) put(obj plan.Object, exists bool) {
 	s.writes++
 	obj.SetResourceVersion(s.Version())
+	s.replace(obj, exists)
+}
+
+// replace is put without a new resourceVersion.
+func (s *Server) replace(obj plan.Object, exists bool) {
 	kind := plan.KindOf(obj)
 	changed := s.collectionOf(kind).with(obj, exists)
 	if isBuiltIn(kind) {

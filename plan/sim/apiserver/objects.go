@@ -212,11 +212,24 @@ func countTemplates(obj, current plan.Object) {
 // uidPrefix is how the UIDs begin that a Server chooses. The number of the write follows.
 const uidPrefix = "00000000-0000-4000-8000-"
 
-// skipUID makes sure that no other object gets the UID of a loaded one, which another Server may
-// have chosen.
-func (s *Server) skipUID(uid types.UID) {
-	if number, err := strconv.ParseInt(strings.TrimPrefix(string(uid), uidPrefix), 10, 64); err == nil {
-		s.writes = max(s.writes, number)
+// numberOf returns the write in which a Server has chosen a UID. It is 0 for other UIDs.
+func numberOf(uid types.UID) int64 {
+	number, err := strconv.ParseInt(strings.TrimPrefix(string(uid), uidPrefix), 10, 64)
+	if err != nil {
+		return 0
+	}
+	return number
+}
+
+// keepCompletions writes down the default of a Job's completions, before an update with a
+// parallelism changes that default. A real API server has stored the default at the creation.
+func keepCompletions(obj, current plan.Object) {
+	job, isJob := obj.(*batchv1.Job)
+	if !isJob || job.Spec.Parallelism == nil {
+		return
+	}
+	if old := current.(*batchv1.Job).Spec; old.Completions == nil && old.Parallelism == nil {
+		generic.SetDefault(&job.Spec.Completions, 1)
 	}
 }
 
@@ -256,7 +269,7 @@ func isFinished(obj plan.Object) bool {
 func propagationFinalizers(obj plan.Object, policy *metav1.DeletionPropagation) []string {
 	const orphan, foreground = metav1.FinalizerOrphanDependents, metav1.FinalizerDeleteDependents
 	_, isJob := obj.(*batchv1.Job)
-	if policy == nil && !isJob {
+	if policy == nil && (!isJob || slices.Contains(obj.GetFinalizers(), foreground)) {
 		return obj.GetFinalizers()
 	}
 	finalizers := generic.Without(obj.GetFinalizers(), func(f string) bool { return f == orphan || f == foreground })

@@ -8,6 +8,19 @@
 //
 // Nothing is random, and there is no clock. UIDs and generated names are derived from the
 // resourceVersion of the write.
+//
+// # Differences from the API server
+//
+// A test sends the same requests to a Server and to a real API server. These differences are known:
+//
+//   - Objects are stored without defaults. [Default] fills them in.
+//   - There is no admission, so a claim has no finalizer. It is deleted at once, even while a pod
+//     uses it.
+//   - A namespace need not exist.
+//   - Bind accepts a pod with scheduling gates.
+//   - Bind does not set the condition PodScheduled.
+//   - A changed annotation does not raise the generation of a Deployment.
+//   - The timeZone of a CronJob is not checked. Its planner reports an unknown zone.
 package apiserver
 
 import (
@@ -118,6 +131,7 @@ func (s *Server) Update(sent plan.Object) (plan.Object, error) {
 	}
 	setStatus(obj, current)
 	countTemplates(obj, current)
+	keepCompletions(obj, current)
 	apicheck.CarryOver(obj, current)
 	changed := !equal(spec(obj), spec(current))
 	errs := apivalidation.ValidateObjectMetaAccessorUpdate(obj, current, field.NewPath("metadata"))
@@ -227,8 +241,11 @@ func (s *Server) labelWithZone(pod *corev1.Pod) {
 // Delete deletes an object. A UID in ref is a precondition, in addition to those in options. An
 // object with finalizers or a running pod only gets a deletionTimestamp, and Delete returns that
 // object. Without a propagation policy the pods of a Job become orphans, and other dependents are
-// deleted in the background.
+// deleted in the background. A dry run returns the same, and changes nothing.
 func (s *Server) Delete(now time.Time, ref plan.Ref, options metav1.DeleteOptions) (plan.Object, error) {
+	if len(options.DryRun) > 0 {
+		s = new(*s)
+	}
 	current, err := s.getExact(ref)
 	if err != nil {
 		return nil, err
@@ -262,7 +279,8 @@ func (s *Server) Delete(now time.Time, ref plan.Ref, options metav1.DeleteOption
 }
 
 // Load stores objects as they are, with their status, their age and their UID. They replace objects
-// of the same name.
+// of the same name. To restore a whole Server, use [Server.UnmarshalJSON]: after Load, a new object
+// can get the UID of an object that the other Server has deleted.
 func (s *Server) Load(objects ...plan.Object) error {
 	for _, sent := range objects {
 		obj, err := receive(sent)
@@ -272,7 +290,7 @@ func (s *Server) Load(objects ...plan.Object) error {
 		if obj.GetUID() == "" {
 			obj.SetUID(s.newUID())
 		}
-		s.skipUID(obj.GetUID())
+		s.writes = max(s.writes, numberOf(obj.GetUID())) // so that no new object gets this UID
 		s.put(obj, true)
 	}
 	return nil
