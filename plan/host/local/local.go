@@ -1,6 +1,8 @@
 // Package local is a host for programs without a cluster. It keeps the objects in memory, runs the
 // planners, and collects garbage. Your program runs the pods, for example as processes, virtual
-// machines or containers. The folder examples/processes has a complete program.
+// machines or containers. The folder examples/processes has a complete program, and
+// docs/local-host.md has the recipes for restarts and disks. Package plan/sim/apiserver lists how
+// the store differs from an API server.
 //
 // Bind a pod to a node before you start it. A deleted pod without a node disappears at once, so you
 // could not stop its process.
@@ -30,7 +32,6 @@ import (
 	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -38,13 +39,14 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
-	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // Host runs planners on a store in memory. It is not safe for concurrent use.
 type Host struct {
-	// Store has the objects. Call [Host.Settle] after you have changed the store.
+	// Store has the objects. Call [Host.Settle] after you have changed the store. The objects
+	// that it returns share memory with the store and with each other, so edit only deep copies.
+	// Save and restore it with package encoding/json.
 	Store apiserver.Server
 	// Record gets the events about a workload. It may be nil. The host adds Warning events with
 	// these reasons:
@@ -84,16 +86,6 @@ func New(kinds ...workloads.Kind) *Host {
 	return h
 }
 
-// Apply creates an object, or replaces the stored object of the same name. The status stays as it
-// is.
-func (h *Host) Apply(now time.Time, obj plan.Object) error {
-	_, err := h.Store.Update(obj)
-	if apierrors.IsNotFound(err) {
-		_, err = h.Store.Create(now, obj)
-	}
-	return err
-}
-
 // maxRounds is how often one call of Settle plans each workload. A scale-up with a burst of 1 takes
 // a round for each pod, so the limit is far above the few rounds that are usual.
 const maxRounds = 5_000
@@ -120,9 +112,8 @@ func (h *Host) Settle(now time.Time) (wake time.Time) {
 
 // planAll collects garbage, and plans each workload once.
 func (h *Host) planAll(now time.Time, round int) (wake time.Time) {
-	for _, action := range components.CollectGarbage(now, &h.Store).Actions {
-		_, _ = h.Store.Send(now, action) // after a conflict, the next round plans it again
-	}
+	h.reserveNamedVolumes(now)
+	h.collectGarbage(now)
 	h.index = newIndex(&h.Store)
 	states := make(map[types.UID]*state, len(h.states))
 	for _, kind := range h.kinds {

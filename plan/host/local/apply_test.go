@@ -1,0 +1,77 @@
+package local_test
+
+import (
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+func TestMain(m *testing.M) { plannertest.Main(m) }
+
+func TestUnchangedManifestChangesNothing(t *testing.T) {
+	for _, seed := range plannertest.Seeds(5) {
+		l := newLife(newMachine(t), seed)
+		for step := range 50 {
+			l.step()
+			for uid, manifest := range l.applied {
+				before, err := l.Store.Get(plan.RefTo(manifest))
+				if err != nil || before.GetUID() != uid {
+					continue
+				}
+				err = l.Apply(l.now, manifest)
+				if after, _ := l.Store.Get(plan.RefTo(manifest)); err != nil || after != before {
+					t.Fatalf("seed %d, step %d: %v (%v)", seed, step, plan.Update{Before: before, After: after}, err)
+				}
+			}
+		}
+	}
+}
+
+func TestApplyReplacesEditsOfTheUser(t *testing.T) {
+	m := newMachine(t)
+	m.apply(release("v1", 1)...)
+	m.run()
+	node := func() *corev1.Node { return objects.List[*corev1.Node](&m.Store, "")[0].DeepCopy() }
+	web := func() *appsv1.Deployment { return objects.List[*appsv1.Deployment](&m.Store, "")[0].DeepCopy() }
+	cordoned, restarted := node(), web()
+	cordoned.Spec.Unschedulable, cordoned.Finalizers = true, []string{"example.com/own"}
+	restarted.Spec.Template.Annotations = map[string]string{"kubectl.kubernetes.io/restartedAt": "noon"}
+	m.must(m.Store.Update(cordoned))
+	m.must(m.Store.Update(restarted))
+
+	m.apply(generic.Without(release("v1", 1), func(text string) bool { return plan.KindOf(m.parse(text)).Kind == "Pod" })...)
+	if node().Spec.Unschedulable || node().Finalizers != nil || web().Spec.Template.Annotations != nil {
+		t.Errorf("an edit is left:\n%v\n%v", node(), web())
+	}
+}
+
+func TestApplyCreatesAnExpiredJobAgain(t *testing.T) {
+	m := newMachine(t)
+	for range 2 {
+		m.apply(manifest("batch/v1", "Job", "name: once", "ttlSecondsAfterFinished: 0, "+task))
+		m.Settle(m.now)
+		started := len(m.Store.List("Pod", ""))
+		m.run()
+		if left := m.Store.List("Job", ""); started != 1 || len(left) > 0 {
+			t.Fatalf("%d pods have started, and %d Jobs are left", started, len(left))
+		}
+	}
+}
+
+// As with kubectl apply, the Job keeps its one completion, and becomes no work queue.
+func TestApplyRaisesTheParallelism(t *testing.T) {
+	m := newMachine(t)
+	for _, spec := range []string{"", "parallelism: 3", "parallelism: 3", "parallelism: 4", ""} {
+		m.apply(manifest("batch/v1", "Job", "name: once", task+", "+spec))
+		m.Settle(m.now)
+		if count := len(m.Store.List("Pod", "")); count != 1 {
+			t.Fatalf("%d pods exist after %q", count, spec)
+		}
+	}
+}
