@@ -92,7 +92,7 @@ func differentFields(name string, expected, real *unstructured.Unstructured) (fo
 // contentOf returns the values of an object by their paths, without its status, its defaults,
 // and its bookkeeping.
 func contentOf(obj *unstructured.Unstructured) map[string]string {
-	values := map[string]string{"note": obj.GetAnnotations()["note"]}
+	values := map[string]string{"note": obj.GetAnnotations()["note"], "status": obj.GetAnnotations()["status"]}
 	var add func(path string, value any)
 	add = func(path string, value any) {
 		switch value := value.(type) {

@@ -50,6 +50,9 @@ func TestTools(t *testing.T) {
 			j.skipIfMissing(t)
 			counts := &counts{of: map[string]int{}}
 			t.Cleanup(func() { t.Log(counts) })
+			t.Run("kept fields", func(t *testing.T) {
+				testKeptFields(&trial{T: t, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir()})
+			})
 			for i := range *draws {
 				t.Run(fmt.Sprint(i), func(t *testing.T) {
 					t.Parallel()

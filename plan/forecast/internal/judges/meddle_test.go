@@ -27,6 +27,7 @@ var meddlers = []func(*trial) string{
 	edit("Deployment web", "injector", `{"spec":{"template":{"spec":{"containers":[{"name":"agent","image":"agent:1"}]}}}}`),
 	edit("ConfigMap settings", "kubectl-edit", `{"data":{"level":"trace","added":"by hand"}}`),
 	edit("Service front", "kubectl-patch", `{"spec":{"selector":{"canary":"no"}}}`),
+	annotate("Service front"), annotate("ConfigMap settings"),
 	edit("PersistentVolumeClaim uploads", "kubectl-annotate",
 		`{"metadata":{"annotations":{"helm.sh/resource-policy":"keep","`+toFlux+`prune":"disabled"}}}`),
 	edit("ConfigMap settings", "kubectl-annotate",
@@ -51,6 +52,11 @@ func edit(name, manager, patch string) func(*trial) string {
 		}
 		return manager + " " + patch
 	}
+}
+
+// annotate adds an annotation that no manifest has.
+func annotate(name string) func(*trial) string {
+	return edit(name, "operator", `{"metadata":{"annotations":{"status":"synced"}}}`)
 }
 
 // createForeign creates an object of the change ahead, with the marks of a release of Helm or none.

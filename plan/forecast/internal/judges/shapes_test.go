@@ -37,7 +37,7 @@ var shapes = []shape{
 	{
 		name: "web", apiVersion: "apps/v1", kind: "Deployment", often: 0.9,
 		text: `spec: {$replicas $strategy selector: {matchLabels: {$selector}}, template: {
-			metadata: {labels: {app: web, tier: front}}, spec: {$volume $nodes containers: [
+			metadata: {labels: {app: web, tier: front}}, spec: {$account $volume $nodes containers: [
 			{$env $probe $more name: app, image: $image}, $sidecar]}}}`,
 		knobs: map[string][]string{
 			"replicas": {"replicas: 2,", "", "replicas: 3,"},
@@ -52,9 +52,14 @@ var shapes = []shape{
 				"env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],",
 				risky + "env: [{name: C, value: a}, {name: C, value: b}],",
 			},
-			"probe":   {"", "readinessProbe: {httpGet: {port: 80}},", "readinessProbe: {tcpSocket: {port: 80}},", "readinessProbe: null,"},
-			"volume":  {"", "volumes: [{name: work, emptyDir: {}}],", "volumes: [{name: work, hostPath: {path: /work}}],"},
-			"nodes":   {"", "nodeSelector: {pool: a},", "nodeSelector: {zone: a},", "nodeSelector: null,"},
+			"probe":  {"", "readinessProbe: {httpGet: {port: 80}},", "readinessProbe: {tcpSocket: {port: 80}},", "readinessProbe: null,"},
+			"volume": {"", "volumes: [{name: work, emptyDir: {}}],", "volumes: [{name: work, hostPath: {path: /work}}],"},
+			"nodes":  {"", "nodeSelector: {pool: a},", "nodeSelector: {zone: a},", "nodeSelector: null,"},
+			// The API server copies each of these fields into the other.
+			"account": {
+				"serviceAccountName: default,", "", "serviceAccountName: cloud,", "serviceAccount: cloud,",
+				"serviceAccountName: cloud, serviceAccount: cloud,",
+			},
 			"sidecar": {"", "{name: proxy, image: 'proxy:1'}"},
 			"more": {
 				"", "imagePullPolicy: Always,", "resources: {limits: {memory: 64Mi}},", "ports: [{containerPort: 80}],",
