@@ -126,3 +126,18 @@ func TestDroppedItems(t *testing.T) {
 		t.Errorf("%+v", c)
 	}
 }
+
+// A manifest without annotations removes only those that the last manifest had.
+func TestAnnotationsOfOthersStay(t *testing.T) {
+	const lastApplied = `kubectl.kubernetes.io/last-applied-configuration: '{"metadata":{"annotations":{"own":"a"}}}'`
+	for _, tool := range []Family{Kubectl, Helm} {
+		live := "metadata: {name: web, annotations: {own: a, foreign: b, " + lastApplied + "}}"
+		merged, err := stepOf(t, tool, live, "metadata: {name: web, annotations: {own: a}}", "metadata: {name: web}").Merged()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := merged.GetAnnotations(); got["own"] != "" || got["foreign"] != "b" {
+			t.Errorf("%s leaves the annotations %v", tool, got)
+		}
+	}
+}
