@@ -23,6 +23,8 @@ func TestMissingObjects(t *testing.T) {
 	secret.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "s"}}}}
 	account, class, runtimeClass, rootCA := simtest.Pod("x"), simtest.Pod("x"), simtest.Pod("x"), simtest.Pod("x")
 	account.Spec.ServiceAccountName = "robot"
+	deprecated := simtest.Pod("x")
+	deprecated.Spec.DeprecatedServiceAccount = "old"
 	class.Spec.PriorityClassName = "high"
 	runtimeClass.Spec.RuntimeClassName = new("gvisor")
 	rootCA.Spec.ServiceAccountName, rootCA.Spec.PriorityClassName = "default", "system-node-critical"
@@ -34,6 +36,7 @@ func TestMissingObjects(t *testing.T) {
 	}{
 		{"Secret", secret, `secret "s" not found`},
 		{"ServiceAccount", account, `pods "x" is forbidden: error looking up service account default/robot: serviceaccount "robot" not found`},
+		{"ServiceAccount", deprecated, `pods "x" is forbidden: error looking up service account default/old: serviceaccount "old" not found`},
 		{"PriorityClass", class, `pods "x" is forbidden: no PriorityClass with name high was found`},
 		{"RuntimeClass", runtimeClass, `pods "x" is forbidden: pod rejected: RuntimeClass "gvisor" not found`},
 		{"ConfigMap", rootCA, ""},
