@@ -1,33 +1,39 @@
 package local
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
 
-// indexedKinds has the apiVersions of the kinds that the six planners control.
+const claimKind = "PersistentVolumeClaim"
+
+// indexedKinds has the apiVersions of the kinds that the six planners create.
 var indexedKinds = map[string]string{
 	"Pod":                "v1",
+	claimKind:            "v1",
 	"ReplicaSet":         "apps/v1",
 	"ControllerRevision": "apps/v1",
 	"Job":                "batch/v1",
 }
 
 // index finds the objects that matter to a workload, so that a plan does not read the whole
-// namespace. It lasts for one round. Until then it only grows: a planner ignores a surplus object.
+// namespace. It also knows when these objects have last changed.
 type index struct {
-	store   *apiserver.Server
-	version string // of the store, up to which the index is complete
-	names   map[indexKey][]string
+	store   apiserver.Server // as far as the index has followed it
+	changes int              // so far
+	groups  map[indexKey]group
+	isTidy  bool // no change since the last call of Host.tidy gives it work
 }
 
+// indexKey names a group. With only a kind, it stands for all objects of that kind.
 type indexKey struct {
 	kind, namespace string
 	// workload is the name of the controller of an object, or the name after which the object is
@@ -35,76 +41,112 @@ type indexKey struct {
 	workload string
 }
 
-func newIndex(store *apiserver.Server) *index {
-	x := &index{store: store, version: store.Version(), names: map[indexKey][]string{}}
-	for kind := range indexedKinds {
-		for _, obj := range store.List(kind, "") {
-			x.add(kind, obj)
-		}
-	}
-	return x
+type group struct {
+	names     []string // sorted. The group of a whole kind has none.
+	changedAt int      // the value of index.changes. It is 0 for a group that does not exist.
 }
 
-// isComplete is false if a function of the user's, such as Record, has written to the store.
-func (x *index) isComplete() bool { return x != nil && x.version == x.store.Version() }
-
-func (x *index) add(kind string, obj plan.Object) {
+// keysOf returns the groups of an object, which may be nil.
+func keysOf(kind string, obj plan.Object) []indexKey {
+	if obj == nil || indexedKinds[kind] == "" {
+		return nil
+	}
 	key, name := indexKey{kind: kind, namespace: obj.GetNamespace()}, obj.GetName()
 	if controller := metav1.GetControllerOfNoCopy(obj); controller != nil {
 		key.workload = controller.Name
 	}
-	x.names[key] = append(x.names[key], name)
+	keys := []indexKey{key}
 	if dash := strings.LastIndexByte(name, '-'); dash > 0 && name[:dash] != key.workload {
 		key.workload = name[:dash]
-		x.names[key] = append(x.names[key], name)
+		keys = append(keys, key)
+	}
+	return keys
+}
+
+// note takes one change. before is nil for a new object, and after is nil for a removed one.
+func (x *index) note(before, after plan.Object) {
+	if before == after { // a store replaces the object that it writes
+		return
+	}
+	kind := plan.KindOf(cmp.Or(after, before)).Kind
+	if x.groups == nil {
+		x.groups = map[indexKey]group{}
+	}
+	x.changes++
+	x.isTidy = x.isTidy && staysTidy(before, after)
+	x.groups[indexKey{kind: kind}] = group{changedAt: x.changes}
+	for _, key := range keysOf(kind, after) {
+		names := x.groups[key].names
+		at, _ := slices.BinarySearch(names, after.GetName())
+		x.groups[key] = group{names: slices.Insert(names, at, after.GetName()), changedAt: x.changes}
+	}
+	for _, key := range keysOf(kind, before) {
+		names := x.groups[key].names
+		if at, found := slices.BinarySearch(names, before.GetName()); found {
+			names = slices.Delete(names, at, at+1)
+		}
+		x.groups[key] = group{names: names, changedAt: x.changes}
+		if len(names) == 0 {
+			delete(x.groups, key)
+		}
 	}
 }
 
-// send carries out an action, and keeps the index complete.
+// follow notes each difference to a store, whoever has written it.
+func (x *index) follow(store apiserver.Server) {
+	if !slices.Equal(x.store.Kinds(), store.Kinds()) { // a new kind can change what a name means
+		*x = index{changes: x.changes + 1}
+	}
+	for _, kind := range store.Kinds() {
+		x.compare(x.store.List(kind, ""), store.List(kind, ""))
+	}
+	x.store = store
+}
+
+// compare notes the differences between two sorted lists.
+func (x *index) compare(old, current []plan.Object) {
+	for len(old) > 0 && len(current) > 0 {
+		order := 0
+		if old[0] != current[0] {
+			order = objects.CompareNames(objects.NameOf(old[0]), objects.NameOf(current[0]))
+		}
+		switch {
+		case order < 0:
+			x.note(old[0], nil)
+			old = old[1:]
+		case order > 0:
+			x.note(nil, current[0])
+			current = current[1:]
+		default:
+			x.note(old[0], current[0])
+			old, current = old[1:], current[1:]
+		}
+	}
+	for _, removed := range old {
+		x.note(removed, nil)
+	}
+	for _, added := range current {
+		x.note(nil, added)
+	}
+}
+
+// catchUp follows the writes of a user's function, such as Record or a wrapper.
+func (h *Host) catchUp() {
+	if h.index.store.Version() != h.Store.Version() {
+		h.index.follow(h.Store)
+		h.catchUps++
+	}
+}
+
+// send carries out an action, and keeps the index up to date.
 func (h *Host) send(now time.Time, action plan.Action) (plan.Object, error) {
-	wasComplete := h.index.isComplete()
+	h.catchUp()
 	obj, err := h.Store.Send(now, action)
-	if !wasComplete {
-		return obj, err
+	target := action.Target()
+	if obj != nil {
+		target = plan.RefTo(obj) // the name may be generated
 	}
-	h.index.version = h.Store.Version()
-	if kind := action.Target().Kind; err == nil && obj != nil && indexedKinds[kind] != "" {
-		h.index.add(kind, obj)
-	}
+	h.index.note(view{&h.index.store}.Get(target), view{&h.Store}.Get(target))
+	h.index.store = h.Store
 	return obj, err
-}
-
-// related returns the objects that a workload controls or may adopt, and those that may have a name
-// that it needs. A Deployment also gets the pods of its ReplicaSets, and a ReplicaSet gets its
-// siblings and their pods. The order is that of the store.
-func (x *index) related(workload plan.Object, kind string) []plan.Object {
-	var objects []plan.Object
-	for _, name := range x.relatedNames(workload, kind) {
-		ref := plan.Ref{APIVersion: indexedKinds[kind], Kind: kind, Namespace: workload.GetNamespace(), Name: name}
-		if obj, err := x.store.Get(ref); err == nil {
-			objects = append(objects, obj)
-		}
-	}
-	return objects
-}
-
-func (x *index) relatedNames(workload plan.Object, kind string) (names []string) {
-	_, isReplicaSet := workload.(*appsv1.ReplicaSet)
-	_, isDeployment := workload.(*appsv1.Deployment)
-	keys := []string{workload.GetName(), ""}
-	switch {
-	case kind == "Pod" && (isReplicaSet || isDeployment):
-		keys = append(keys, x.relatedNames(workload, "ReplicaSet")...)
-	case kind == "ReplicaSet" && isReplicaSet:
-		controller := metav1.GetControllerOfNoCopy(workload)
-		if controller == nil {
-			return nil
-		}
-		keys = []string{controller.Name}
-	}
-	for _, key := range keys {
-		names = append(names, x.names[indexKey{kind: kind, namespace: workload.GetNamespace(), workload: key}]...)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
 }

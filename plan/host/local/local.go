@@ -28,12 +28,14 @@ package local
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/plan"
@@ -57,9 +59,11 @@ type Host struct {
 	//     the objects all the same, but a controller in a cluster would not.
 	Record func(workload plan.Ref, event plan.Event)
 
-	kinds  []workloads.Kind
-	states map[types.UID]*state
-	index  *index
+	kinds    []workloads.Kind
+	states   map[types.UID]*state
+	index    index
+	rounds   int // of all calls of Settle
+	catchUps int // how often a function of the user has written to the store
 }
 
 // state is what the host remembers of a workload.
@@ -68,15 +72,17 @@ type state struct {
 	ref        plan.Ref
 	invalid    string   // the last error that was recorded
 	unobserved []string // the kinds for which NotObserved was recorded
+	rest       rest
 
 	lastWrite    plan.Action
-	wroteInRound int // the last round of this Settle in which a plan has changed the store
+	wroteInRound int // the last round in which a plan has changed the store
+	seenInRound  int // the last round in which the workload has existed
 }
 
 // New returns a host for some kinds, such as workloads.All(). A Deployment also needs the kind
 // ReplicaSet, and a CronJob needs Job.
 func New(kinds ...workloads.Kind) *Host {
-	h := &Host{}
+	h := &Host{states: map[types.UID]*state{}}
 	for _, kind := range kinds {
 		h.kinds = append(h.kinds, kind)
 		if kind.Cleanup != nil {
@@ -93,13 +99,20 @@ const maxRounds = 5_000
 // Settle plans all workloads and carries the plans out, until the store no longer changes. Call
 // Settle again when the store has changed. If wake is not zero, also call Settle at that time.
 //
+// A built-in planner runs only for the workloads whose objects have changed, or whose time has come.
+// A wrapper may read anything, so it runs for each workload in each call.
+//
 // Settle also returns if the store still changes after 5,000 plans of each workload, for example
 // because a wrapper undoes what its planner has done. Then [Host.Record] gets a Warning event, and
 // wake is at most a second from now.
 func (h *Host) Settle(now time.Time) (wake time.Time) {
+	if order, _ := resourceversion.CompareResourceVersion(h.Store.Version(), h.index.store.Version()); order < 0 {
+		clear(h.states) // they are about writes that a restored store does not have
+	}
+	h.index.follow(h.Store)
 	for round := 1; ; round++ {
 		version := h.Store.Version()
-		wake = h.planAll(now, round)
+		wake = h.planAll(now)
 		if h.Store.Version() == version {
 			return wake
 		}
@@ -111,29 +124,39 @@ func (h *Host) Settle(now time.Time) (wake time.Time) {
 }
 
 // planAll collects garbage, and plans each workload once.
-func (h *Host) planAll(now time.Time, round int) (wake time.Time) {
-	h.reserveNamedVolumes(now)
-	h.collectGarbage(now)
-	h.index = newIndex(&h.Store)
-	states := make(map[types.UID]*state, len(h.states))
-	for _, kind := range h.kinds {
-		for _, workload := range h.Store.List(kinds.QualifiedName(kind.APIVersion, kind.Name), "") {
-			s := h.states[workload.GetUID()]
-			if s == nil {
-				s = &state{Workload: host.Workload{Kind: kind.Name}, ref: plan.RefTo(workload)}
-			}
-			states[workload.GetUID()] = s
-			version := h.Store.Version()
-			wake = plan.Earliest(wake, h.reconcile(now, kind, s))
-			if round == 1 {
-				s.wroteInRound = 0
-			}
-			if h.Store.Version() != version {
-				s.wroteInRound = round
-			}
+func (h *Host) planAll(now time.Time) (wake time.Time) {
+	h.tidy(now)
+	h.rounds++
+	for i := range h.kinds {
+		wake = plan.Earliest(wake, h.planKind(now, &h.kinds[i]))
+	}
+	maps.DeleteFunc(h.states, func(_ types.UID, s *state) bool { return s.seenInRound != h.rounds })
+	return wake
+}
+
+func (h *Host) planKind(now time.Time, kind *workloads.Kind) (wake time.Time) {
+	needsFinalizer, listedAt := isSameFunc(kind.Plan, cleanupOfJobs), h.catchUps
+	for _, workload := range h.Store.List(kinds.QualifiedName(kind.APIVersion, kind.Name), "") {
+		if needsFinalizer && len(workload.GetFinalizers()) == 0 {
+			continue
+		}
+		s := h.states[workload.GetUID()]
+		if s == nil || s.rest.workload != workload && s.ref != plan.RefTo(workload) { // a replaced store may reuse the UID
+			s = &state{Workload: host.Workload{Kind: kind.Name}, ref: plan.RefTo(workload)}
+			h.states[workload.GetUID()] = s
+		}
+		s.seenInRound = h.rounds
+		isAsListed := h.catchUps == listedAt // otherwise Record may have changed the workload
+		if isAsListed && s.rest.lasts(now, kind, workload, &h.index) {
+			wake = plan.Earliest(wake, s.rest.wake)
+			continue
+		}
+		changes := h.index.changes
+		wake = plan.Earliest(wake, h.reconcile(now, kind, s))
+		if h.index.changes != changes {
+			s.wroteInRound = h.rounds
 		}
 	}
-	h.states = states
 	return wake
 }
 
@@ -142,7 +165,7 @@ func (h *Host) reportUnsettled() {
 	const lastRounds = 10 // two planners may take turns
 	var unsettled []*state
 	for _, s := range h.states {
-		if s.wroteInRound > maxRounds-lastRounds {
+		if s.wroteInRound > h.rounds-lastRounds {
 			unsettled = append(unsettled, s)
 		}
 	}
@@ -155,15 +178,21 @@ func (h *Host) reportUnsettled() {
 }
 
 // reconcile makes one plan. It returns when the workload has to be planned again.
-func (h *Host) reconcile(now time.Time, kind workloads.Kind, s *state) (wake time.Time) {
+func (h *Host) reconcile(now time.Time, kind *workloads.Kind, s *state) (wake time.Time) {
 	shown := view{&h.Store}
 	workload := shown.Get(s.ref)
 	if workload == nil {
 		return time.Time{}
 	}
-	list := func(name string) []plan.Object { return h.list(kind, s, workload, name) }
+	s.rest = rest{}
+	defer h.catchUp()
 	planner := func(undone []plan.Undone, memory any) (plan.Result, any, error) {
-		result, err := kind.Plan(workload, workloads.Observed{Now: now, Undone: undone, Memory: memory, List: list})
+		l := &lister{reader: reader{index: &h.index}, host: h, kind: kind, state: s}
+		observed := workloads.Observed{Now: now, Undone: undone, Memory: memory, List: l.all, Intercept: l.intercept}
+		result, err := kind.Plan(workload, observed)
+		if err == nil && isAtRest(kind, observed, result) {
+			s.rest = rest{kind: kind, workload: workload, seen: l.seen, since: now, wake: result.Wake}
+		}
 		return result.Result, result.Memory, err
 	}
 	round, err := s.Reconcile(context.Background(), server{h, now, s.ref}, shown, planner)

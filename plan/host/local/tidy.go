@@ -1,6 +1,7 @@
 package local
 
 import (
+	"reflect"
 	"sync"
 	"time"
 
@@ -16,6 +17,33 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
 
+// tidy does the work of the garbage collector, and a part of the volume controller's. It reads the
+// whole store.
+func (h *Host) tidy(now time.Time) {
+	if !h.index.isTidy {
+		h.index.isTidy = true
+		h.reserveNamedVolumes(now)
+		h.collectGarbage(now)
+	}
+}
+
+// staysTidy reports whether a change surely gives tidy no work. That is true of most new statuses.
+func staysTidy(before, after plan.Object) bool {
+	switch after := after.(type) {
+	case nil, *corev1.PersistentVolume, *corev1.PersistentVolumeClaim:
+		return false
+	case *corev1.Pod:
+		if len(after.Spec.Volumes) > 0 && !mayRun(after) {
+			return false
+		}
+	}
+	if before == nil || before.GetDeletionTimestamp() != nil || after.GetDeletionTimestamp() != nil {
+		return false
+	}
+	isNewVersion := before.GetUID() == after.GetUID() && before.GetResourceVersion() != after.GetResourceVersion()
+	return isNewVersion && reflect.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences())
+}
+
 // reserveNamedVolumes writes each bound claim into the claimRef of its volume. The user may have
 // bound the claim, and a planner does not see the claims of other namespaces.
 func (h *Host) reserveNamedVolumes(now time.Time) {
@@ -25,7 +53,7 @@ func (h *Host) reserveNamedVolumes(now time.Time) {
 		}
 		stored, _ := h.Store.Get(kinds.Ref("PersistentVolume", "", claim.Spec.VolumeName))
 		if volume, exists := stored.(*corev1.PersistentVolume); exists && reservations.IsNeeded(volume, claim) {
-			_, _ = h.Store.Send(now, reservations.Update(volume, claim)) // it has just been read
+			_, _ = h.send(now, reservations.Update(volume, claim)) // it has just been read
 		}
 	}
 }
@@ -37,8 +65,8 @@ func (h *Host) collectGarbage(now time.Time) {
 	for _, action := range components.CollectGarbage(now, &h.Store).Actions {
 		deletion, _ := action.(plan.Delete)
 		name := types.NamespacedName{Namespace: deletion.Object.Namespace, Name: deletion.Object.Name}
-		if deletion.Object.Kind != "PersistentVolumeClaim" || !inUse()[name] {
-			_, _ = h.Store.Send(now, action) // after a conflict, the next round plans it again
+		if deletion.Object.Kind != claimKind || !inUse()[name] {
+			_, _ = h.send(now, action) // after a conflict, the next round plans it again
 		}
 	}
 }
@@ -47,9 +75,7 @@ func (h *Host) collectGarbage(now time.Time) {
 func (h *Host) claimsInUse() map[types.NamespacedName]bool {
 	inUse := map[types.NamespacedName]bool{}
 	for _, pod := range objects.List[*corev1.Pod](&h.Store, "") {
-		// A pod that is deleted in the foreground stays until the claims that it owns are gone.
-		hasStopped := pods.IsFinished(pod) || generic.Deref(pod.DeletionGracePeriodSeconds, 1) == 0
-		if pod.Spec.NodeName == "" || hasStopped {
+		if !mayRun(pod) {
 			continue
 		}
 		for _, volume := range pod.Spec.Volumes {
@@ -57,4 +83,10 @@ func (h *Host) claimsInUse() map[types.NamespacedName]bool {
 		}
 	}
 	return inUse
+}
+
+func mayRun(pod *corev1.Pod) bool {
+	// After its process has stopped, a pod that is deleted in the foreground waits for its claims.
+	hasStopped := pods.IsFinished(pod) || generic.Deref(pod.DeletionGracePeriodSeconds, 1) == 0
+	return pod.Spec.NodeName != "" && !hasStopped
 }
