@@ -20,10 +20,13 @@ type machine struct {
 	timer     *time.Timer
 	processes map[types.UID]*process // by pod
 	running   sync.WaitGroup
+	file      string // keeps the store, unless it is empty
+	saved     string // the version of the store in the file
 }
 
-func newMachine() *machine {
-	m := &machine{host: local.New(workloads.All()...), processes: map[types.UID]*process{}}
+func newMachine(file string) *machine {
+	m := &machine{host: local.New(workloads.All()...), processes: map[types.UID]*process{}, file: file}
+	check(m.restore())
 	m.host.Record = func(workload plan.Ref, event plan.Event) { log.Printf("%s: %s", workload, event.Message) }
 	m.timer = time.AfterFunc(time.Hour, func() { m.change(func() {}) })
 	return m
@@ -41,6 +44,7 @@ func (m *machine) change(change func()) {
 			m.timer.Reset(time.Until(wake))
 		}
 		version = m.host.Store.Version()
+		check(m.save())
 	}
 }
 
@@ -55,10 +59,12 @@ func (m *machine) apply(objects ...plan.Object) {
 
 // shutDown deletes the workloads. The deletion cascades to the pods, and so to the processes.
 func (m *machine) shutDown() {
+	// Without this policy, the pods of a deleted Job would keep running.
+	withPods := metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)}
 	m.change(func() {
-		for _, kind := range []string{"Deployment", "CronJob"} {
-			for _, obj := range m.host.Store.List(kind, "") {
-				_, err := m.host.Store.Delete(time.Now(), plan.RefTo(obj), metav1.DeleteOptions{})
+		for _, kind := range workloads.All() {
+			for _, obj := range m.host.Store.List(kind.Name, "") {
+				_, err := m.host.Store.Delete(time.Now(), plan.RefTo(obj), withPods)
 				check(err)
 			}
 		}

@@ -1,8 +1,11 @@
 // Command processes runs a Deployment and a CronJob as local processes behind one port. It uses the
 // planners, and no cluster. Type a version to roll it out, or kill a process to see it replaced.
 //
-// For your own program, copy host.go, which has the store and the control loop. Replace pods.go,
-// which runs each pod as a process.
+// With -state FILE, the program goes on where it was after a crash, even after kill -9. Its
+// processes end with it, so it replaces their pods. Give each running program its own file.
+//
+// For your own program, copy host.go and state.go, which have the store and the control loop.
+// Replace pods.go, which runs each pod as a process.
 package main
 
 import (
@@ -20,6 +23,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -29,12 +33,17 @@ func main() {
 		return
 	}
 	address := flag.String("listen", "127.0.0.1:8080", "where the Deployment serves")
+	file := flag.String("state", "", "the `file` that keeps the objects through a crash")
 	flag.Parse()
 	listener, err := net.Listen("tcp", *address)
 	check(err)
-	m := newMachine()
+	m := newMachine(*file)
 	go func() { log.Fatal(http.Serve(listener, m)) }()
-	m.apply(web("v1"), report("* * * * *"))
+	manifests := []plan.Object{report("* * * * *")}
+	if len(m.host.Store.List("Deployment", "")) == 0 { // a restored Deployment keeps its version
+		manifests = append(manifests, web("v1"))
+	}
+	m.apply(manifests...)
 	log.Printf("serving on http://%s. Type a version, or Ctrl-D to stop", listener.Addr())
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		m.apply(web(lines.Text()))
@@ -66,7 +75,7 @@ func template(role, version string, restart corev1.RestartPolicy) corev1.PodTemp
 }
 
 // work is what a pod does. A server prints its address when it is ready, and exits when its
-// standard input is closed.
+// standard input is closed. That also happens when the host is killed.
 func work(role, version string) {
 	if role == "report" {
 		log.Print("the report is written")

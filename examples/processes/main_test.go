@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -18,9 +19,12 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// The pods run the program of the test.
+// The pods run the program of the test, and so does a host that the test kills.
 func TestMain(m *testing.M) {
-	if os.Getenv("POD_ROLE") != "" {
+	if gate, isGated := strings.CutPrefix(os.Getenv("POD_VERSION"), "gate "); isGated {
+		waitAtGate(gate)
+	}
+	if os.Getenv("POD_ROLE") != "" || os.Getenv("AS_HOST") != "" {
 		main()
 		return
 	}
@@ -29,7 +33,7 @@ func TestMain(m *testing.M) {
 
 // started is a machine whose processes and objects have to be gone when the test ends.
 func started(t *testing.T, workload plan.Object) *machine {
-	m := newMachine()
+	m := newMachine("")
 	m.apply(workload)
 	t.Cleanup(func() {
 		m.shutDown()

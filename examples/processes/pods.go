@@ -35,7 +35,11 @@ func (m *machine) syncPods() {
 			// waits until this program has stopped the process.
 			_, err := m.host.Store.Bind(plan.RefTo(pod), plan.Ref{Kind: "Node", Name: "localhost"})
 			check(err)
+			check(m.save()) // or a crash could start this pod twice
 			m.start(pod)
+		case p == nil && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed:
+			// A restart has lost the process. Nobody knows whether it has done its work.
+			m.setStatus(pod, corev1.PodFailed, corev1.ConditionFalse)
 		case p != nil && isDeleted:
 			p.address = ""
 			go p.stop()

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+)
+
+// restore reads the state file, if there is one.
+func (m *machine) restore() error {
+	data, err := os.ReadFile(m.file)
+	if m.file == "" || errors.Is(err, os.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if err := m.host.Store.UnmarshalJSON(data); err != nil {
+		return fmt.Errorf("%s: %w", m.file, err)
+	}
+	return nil
+}
+
+// save replaces the state file in one step, so that a crash leaves the old store or the new one.
+func (m *machine) save() error {
+	if m.file == "" || m.saved == m.host.Store.Version() {
+		return nil
+	}
+	_ = os.Remove(m.file + ".new") // a crash may have left it
+	// Only this user may read the file, since a store can have Secrets.
+	next, err := os.OpenFile(m.file+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(json.NewEncoder(next).Encode(m.host.Store), next.Sync(), next.Close()); err != nil {
+		return err
+	}
+	m.saved = m.host.Store.Version()
+	return os.Rename(next.Name(), m.file)
+}
