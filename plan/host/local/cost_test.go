@@ -105,13 +105,14 @@ func BenchmarkLife(b *testing.B) {
 func BenchmarkStep(b *testing.B) {
 	for _, c := range crowds {
 		for _, count := range []int{100, 1000} {
-			m := c.start(b, count)
 			b.Run(fmt.Sprint(c.name, "/", count, "/idle"), func(b *testing.B) {
+				m := c.start(b, count)
 				for b.Loop() {
 					m.Settle(noon)
 				}
 			})
 			b.Run(fmt.Sprint(c.name, "/", count, "/lostPod"), func(b *testing.B) {
+				m := c.start(b, count)
 				for b.Loop() {
 					m.replacePod()
 				}

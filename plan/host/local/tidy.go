@@ -37,7 +37,8 @@ func staysTidy(before, after plan.Object) bool {
 			return false
 		}
 	}
-	if before == nil || before.GetDeletionTimestamp() != nil || after.GetDeletionTimestamp() != nil {
+	mayAwaitDependents := after.GetDeletionTimestamp() != nil && len(after.GetFinalizers()) > 0
+	if before == nil || before.GetDeletionTimestamp() != nil || mayAwaitDependents {
 		return false
 	}
 	isNewVersion := before.GetUID() == after.GetUID() && before.GetResourceVersion() != after.GetResourceVersion()
