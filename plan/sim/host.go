@@ -65,17 +65,14 @@ func (w *workload) isIdle() bool { return w.due.IsZero() && !w.isWaiting && !w.h
 // plans nothing, and each workload gets the Warning FailedPlan.
 func (c *Cluster) AddHost(kind workloads.Kind) {
 	h := &host{Cluster: c, name: strings.ToLower(kind.Name), kind: kind}
-	for _, name := range slices.Concat([]string{kind.Name}, kind.Observes, kind.Optional) {
+	observed := slices.Concat([]string{kind.Name}, kind.Observes, kind.Optional)
+	for _, name := range observed {
 		name = kinds.WithoutGroup(name)
 		if !h.observes(name) {
 			h.caches = append(h.caches, &cache{kind: name, shown: c.present()})
 		}
 	}
-	for _, name := range kind.ObservesAll {
-		if !h.observes(kinds.WithoutGroup(name)) {
-			h.mistake = fmt.Errorf("ObservesAll: the kind %s is not observed: add %q to Observes, too", name, name)
-		}
-	}
+	h.mistake = kinds.CheckObservesAll(kind.ObservesAll, observed)
 	h.ownKind = kinds.QualifiedName(kind.APIVersion, kind.Name)
 	_, h.isBuiltIn = workloads.Find(kind.Name)
 	h.start()

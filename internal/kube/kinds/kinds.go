@@ -3,6 +3,8 @@
 package kinds
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -195,6 +197,17 @@ func QualifiedName(apiVersion, name string) string {
 		return name
 	}
 	return name + "." + group
+}
+
+// CheckObservesAll returns an error if Kind.ObservesAll of package workloads has a name that is not
+// among the observed kinds.
+func CheckObservesAll(names, observed []string) error {
+	for _, name := range names {
+		if !slices.ContainsFunc(observed, func(other string) bool { return WithoutGroup(other) == WithoutGroup(name) }) {
+			return fmt.Errorf("ObservesAll: the kind %s is not observed: add %q to Observes, too", name, name)
+		}
+	}
+	return nil
 }
 
 // WithoutGroup returns the kind of "Kind" or "Kind.group".

@@ -80,16 +80,25 @@ type state struct {
 }
 
 // New returns a host for some kinds, such as workloads.All(). A Deployment also needs the kind
-// ReplicaSet, and a CronJob needs Job.
+// ReplicaSet, and a CronJob needs Job. If ObservesAll names a kind that is not observed, each
+// workload gets the Warning Invalid, and no plan.
 func New(kinds ...workloads.Kind) *Host {
 	h := &Host{states: map[types.UID]*state{}}
 	for _, kind := range kinds {
-		h.kinds = append(h.kinds, kind)
+		h.kinds = append(h.kinds, checked(kind))
 		if kind.Cleanup != nil {
 			h.kinds = append(h.kinds, kind.Cleanup(metav1.TypeMeta{APIVersion: kind.APIVersion, Kind: kind.Name}))
 		}
 	}
 	return h
+}
+
+// checked returns the kind, or one whose plans fail with the mistake in its setup.
+func checked(kind workloads.Kind) workloads.Kind {
+	if err := kinds.CheckObservesAll(kind.ObservesAll, slices.Concat([]string{kind.Name}, kind.Observes, kind.Optional)); err != nil {
+		kind.Plan = func(plan.Object, workloads.Observed) (workloads.Result, error) { return workloads.Result{}, err }
+	}
+	return kind
 }
 
 // maxRounds is how often one call of Settle plans each workload. A scale-up with a burst of 1 takes

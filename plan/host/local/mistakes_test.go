@@ -167,3 +167,18 @@ func TestBuiltInPlannersObserveWhatTheyList(t *testing.T) {
 		t.Errorf("%d pods exist, want 3. The events are %s", len(h.Store.List("Pod", "")), all)
 	}
 }
+
+func TestObservesAllNeedsAnObservedKind(t *testing.T) {
+	for name, want := range map[string]string{
+		"Pod":  "[] 1",
+		"Node": `[web Invalid: ObservesAll: the kind Node is not observed: add "Node" to Observes, too] 0`,
+	} {
+		kind := workloads.ReplicaSet(replicaset.Policy{})
+		kind.ObservesAll = []string{name}
+		h := local.New(kind)
+		warnings, _ := settle(t, h, replicaSet("web", 1))
+		if got := fmt.Sprint(warnings, len(h.Store.List("Pod", ""))); got != want {
+			t.Errorf("the warnings and the pods are %s, want %s", got, want)
+		}
+	}
+}
