@@ -38,7 +38,14 @@ type Controller[T client.Object] struct {
 	//
 	// Of the kinds that one of the six planners observes by itself, Observed.List returns only what
 	// that planner needs, and only a change that matters to it wakes the workload. For a node, that
-	// is a change of its labels, its taints or spec.unschedulable.
+	// is a change of its labels, its taints or spec.unschedulable. A Deployment is not woken by most
+	// changes of its pods. If a wrapper needs more, name the kind in Planner.ObservesAll. Such a kind
+	// is no longer optional, so the controller needs the permission to read it.
+	//
+	// To read the other objects of type T, name their own kind in ObservesAll and in Observed.List:
+	// "Database", not "StatefulSet". A plan may not yet see what the plans of those objects wrote.
+	//
+	// For a kind that is not observed, the list is empty, and the object gets the event NotObserved.
 	//
 	// A plan may write only the workload and the observed kinds. An error of Plan becomes an event.
 	Planner workloads.Kind
