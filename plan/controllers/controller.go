@@ -62,6 +62,11 @@ type Controller[T client.Object] struct {
 	// workload for the same object. The pod template may read the status, but no part of it that a
 	// rollout changes.
 	//
+	// Return nil while an input of the workload does not exist yet, such as a Secret. The controller
+	// then writes nothing: running pods stay, but no lost pod is replaced. An object that is older than
+	// five minutes gets the event Invalid. Do not return 0 replicas instead, which deletes all pods.
+	// The folder examples/embed/migration shows how the inputs reach Workload through the status.
+	//
 	// No API server validates the workload, so the controller does. If the workload is invalid, or if
 	// a change would abandon running pods or their claims, the controller writes nothing for the
 	// object, and records the event Invalid. If a new pod template is invalid or keeps changing, the

@@ -17,6 +17,10 @@ import (
 // isCustom reports whether a function of the user's converts the objects to workloads.
 func (r *reconciler) isCustom() bool { return r.toWorkload != nil }
 
+// errNoWorkload says that the inputs of a workload do not exist yet, or no longer.
+var errNoWorkload = errors.New("the function Workload returned nil: until it returns a workload, " +
+	"running pods stay, but no lost pod is replaced. Check which input of the workload is missing")
+
 // workload returns the workload that an object stands for. It has the kind and the UID of the
 // object, and may have a name of its own.
 func (r *reconciler) workload(obj plan.Object) (plan.Object, error) {
@@ -28,7 +32,7 @@ func (r *reconciler) workload(obj plan.Object) (plan.Object, error) {
 		return nil, err
 	}
 	if workload == nil || reflect.ValueOf(workload).IsZero() {
-		return nil, errors.New("the function Workload returned nil: for no pods, return a workload with 0 replicas")
+		return nil, errNoWorkload
 	}
 	workload = apicalls.Copy(workload) // it may share maps with the workloads of other objects
 	workload.GetObjectKind().SetGroupVersionKind(r.kind)

@@ -68,6 +68,9 @@ const (
 	// maxCacheDelay is how long a plan may wait for the cache without a Warning. A cache with a
 	// selector may need the next bookmark of its watch, which comes once a minute.
 	maxCacheDelay = 90 * time.Second
+	// maxInputDelay is how long a new resource may have no workload without a Warning. That is time
+	// enough to issue a certificate, or to pull an image and set up an empty database.
+	maxInputDelay = 5 * time.Minute
 )
 
 // problems is what has kept the last plans of one object from succeeding.
