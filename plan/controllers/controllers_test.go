@@ -82,7 +82,7 @@ func newManager(t *testing.T, config *rest.Config) manager.Manager {
 	return mgr
 }
 
-func emptyManager(t *testing.T, restConfig *rest.Config, configure ...func(*ctrl.Options)) manager.Manager {
+func emptyManager(t testing.TB, restConfig *rest.Config, configure ...func(*ctrl.Options)) manager.Manager {
 	t.Helper()
 	options := ctrl.Options{
 		Metrics: metrics.Options{BindAddress: "0"},

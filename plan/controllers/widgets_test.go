@@ -121,7 +121,7 @@ func plannedAs[Tag any](kind string) controllers.Controller[*customKind[Tag]] {
 	}
 }
 
-func succeed(t *testing.T, err error) {
+func succeed(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
