@@ -26,6 +26,11 @@ import (
 
 // Controller runs the objects of one kind through a planner. The kind may be namespaced or
 // cluster-scoped. The controller uses the cache of the manager, which may be limited to namespaces.
+//
+//   - With Roles instead of a ClusterRole, list their namespaces in Cache.DefaultNamespaces.
+//   - A cache with a selector or a transform must keep the pods and revisions of the workloads, with
+//     their metadata and their spec.
+//   - The events of a cluster-scoped object go to the namespace default.
 type Controller[T client.Object] struct {
 	// Planner plans the workload.
 	//
@@ -63,15 +68,18 @@ type Controller[T client.Object] struct {
 	// rollout changes.
 	//
 	// Return nil while an input of the workload does not exist yet, such as a Secret. The controller
-	// then writes nothing: running pods stay, but no lost pod is replaced. An object that is older than
-	// five minutes gets the event Invalid. Do not return 0 replicas instead, which deletes all pods.
-	// The folder examples/embed/migration shows how the inputs reach Workload through the status.
+	// then writes nothing: running pods stay, but no lost pod is replaced, unless it belongs to a
+	// built-in ReplicaSet or Job. An object that is older than five minutes gets the event Invalid. Do
+	// not return 0 replicas instead, which deletes all pods. The folder examples/embed/migration shows
+	// how the inputs reach Workload through the status.
 	//
 	// No API server validates the workload, so the controller does. If the workload is invalid, or if
 	// a change would abandon running pods or their claims, the controller writes nothing for the
 	// object, and records the event Invalid. If a new pod template is invalid or keeps changing, the
 	// controller holds only the update, and records the event UpdateHeld. Lost pods then return, and
 	// scaling works, except from 0. "What the controller checks" in docs/embedding.md has the details.
+	// For a hold, the controller keeps the annotations kubeplan.io/partition and kubeplan.io/stopped on
+	// the newest ControllerRevision or ReplicaSet.
 	Workload func(T) plan.Object
 	// SetStatus puts the status of the planned workload into the object. It is easiest to keep the
 	// whole status. A part of the status is enough for a ReplicaSet or a DaemonSet. The other

@@ -19,7 +19,7 @@ func (r *reconciler) isCustom() bool { return r.toWorkload != nil }
 
 // errNoWorkload says that the inputs of a workload do not exist yet, or no longer.
 var errNoWorkload = errors.New("the function Workload returned nil: until it returns a workload, " +
-	"running pods stay, but no lost pod is replaced. Check which input of the workload is missing")
+	"running pods stay, but no lost pod is replaced by this controller. Check which input of the workload is missing")
 
 // workload returns the workload that an object stands for. It has the kind and the UID of the
 // object, and may have a name of its own.
