@@ -12,7 +12,10 @@
 //		SetStatus: func(db *Database, set plan.Object) { db.Status = set.(*appsv1.StatefulSet).Status },
 //	}.SetupWithManager(mgr)
 //
-// The folder examples/embed has a complete operator.
+// The folder examples/embed has a complete operator. That of examples/embed/migration also waits
+// for a Secret and a migration.
+//
+// [Send] is for a controller that calls a planner itself. It carries out one action.
 //
 // [Steer] is for an operator that keeps a built-in StatefulSet. It deletes the outdated pods in a
 // safe order, and Kubernetes creates the new ones. The folder examples/steer has such an operator.

@@ -45,8 +45,8 @@ type Application struct {
 	Evict bool
 }
 
-// Clients is the part of a manager that [Steer] uses. The reader must have no cache. In a test, one
-// fake client can be both.
+// Clients is the part of a manager that [Steer] and [Send] use. The reader must have no cache. One
+// client without a cache can be both, and so can a fake client.
 type Clients interface {
 	GetClient() client.Client
 	GetAPIReader() client.Reader

@@ -96,9 +96,9 @@ func namingFinalizers(patch []byte, removed []string) ([]byte, error) {
 	return json.Marshal(fields)
 }
 
-// named returns an object that has nothing but its kind and its name. It is typed if possible: a
+// Named returns an object that has nothing but its kind and its name. It is typed if possible: a
 // client that reads its own writes would start a second cache for an unstructured object.
-func named(scheme *runtime.Scheme, ref plan.Ref) client.Object {
+func Named(scheme *runtime.Scheme, ref plan.Ref) client.Object {
 	kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind)
 	typed, _ := scheme.New(kind) // nil if the scheme lacks the kind
 	obj, isTyped := typed.(client.Object)
@@ -131,7 +131,7 @@ func remove(ctx context.Context, c client.Client, a plan.Delete, options []clien
 	if a.Propagation != "" {
 		all.PropagationPolicy = &a.Propagation
 	}
-	return c.Delete(ctx, named(c.Scheme(), a.Object), all.ApplyOptions(options))
+	return c.Delete(ctx, Named(c.Scheme(), a.Object), all.ApplyOptions(options))
 }
 
 func bind(ctx context.Context, c client.Client, a plan.Bind) error {

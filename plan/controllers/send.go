@@ -1,0 +1,110 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
+)
+
+// Send carries out one action, as the comment of its type asks. A Wait does nothing. Send is for a
+// controller of your own. [Controller] sends its actions itself.
+//
+// Each plan must see the writes of the earlier plans, and the cached client of a manager does not
+// show them in time. So plan from uncached reads, as the example does, or let package plan/host wait
+// for your informers, as examples/embed/informers does. In both cases, use leader election.
+//
+// Send returns the stored object after a Create, an Update or an UpdateStatus, and otherwise nil.
+// It returns the errors of the API server as they are, but the deletion of an object that is gone
+// succeeds. An Update fails with Conflict if the owner in its field Live is gone, replaced or being
+// deleted. After an error, send the other actions of the plan, and then plan again.
+//
+// Updates are patches, so Send needs the permission to patch, also for the subresource status. It
+// records no events: see [plan.EventFor].
+//
+// # Custom resources
+//
+// Give the workload the apiVersion, the kind, the metadata and the stored status of your resource.
+// Send cannot know where your type keeps the status, and returns an error for the UpdateStatus of
+// such a workload. Carry out that action yourself: copy the status of After into the resource from
+// which you have planned, and call Status().Update. For a Deployment, first store the annotations of
+// After, too.
+//
+// Nothing validates the changes of such a workload. With a renamed claim template, new pods start
+// with empty volumes, and a new selector abandons the pods. Let your CustomResourceDefinition refuse
+// such edits, or use [Controller].
+func Send(ctx context.Context, clients Clients, action plan.Action) (plan.Object, error) {
+	if clients == nil {
+		return nil, errors.New("send: the clients are nil: pass the manager")
+	}
+	var err error
+	switch a := action.(type) {
+	case plan.Wait:
+		return nil, nil
+	case plan.Create:
+		err = checkObjects(clients, a, a.Object)
+	case plan.UpdateStatus:
+		err = checkObjects(clients, a, a.Before, a.After)
+	case plan.Update:
+		if err = checkObjects(clients, a, a.Before, a.After); err == nil && a.Live != nil {
+			err = checkLive(ctx, clients, a)
+		}
+	case plan.Delete, plan.Bind: // they have only references
+	default:
+		err = fmt.Errorf("send: the action is %T: pass a value such as plan.Create", action)
+	}
+	if err != nil {
+		return nil, err
+	}
+	stored, err := apicalls.Send(ctx, clients.GetClient(), action)
+	if _, deletes := action.(plan.Delete); deletes {
+		err = client.IgnoreNotFound(err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return stored, nil
+}
+
+// checkObjects refuses a workload that only describes a custom resource. A client chooses the URL by
+// the Go type, so it would send the request to a built-in workload of the same name.
+func checkObjects(clients Clients, action plan.Action, objects ...plan.Object) error {
+	for _, obj := range objects {
+		if obj == nil || reflect.ValueOf(obj).IsZero() {
+			return fmt.Errorf("send: an object of the %T is nil: set all its objects", action)
+		}
+		ofGoType, err := clients.GetClient().GroupVersionKindFor(obj)
+		if err != nil {
+			return fmt.Errorf("send: add %T to the scheme of the client: %w", obj, err)
+		}
+		if kind := obj.GetObjectKind().GroupVersionKind(); kind.Kind != "" && kind.GroupKind() != ofGoType.GroupKind() {
+			return fmt.Errorf("send: %s is a custom resource in the Go type of a %s: carry out this %T yourself. "+
+				"For a status, copy the status of After into your resource, and call Status().Update",
+				plan.RefTo(obj), ofGoType.Kind, action)
+		}
+	}
+	return nil
+}
+
+// checkLive refuses an adoption by an owner that is gone. The garbage collector would delete the
+// adopted object.
+func checkLive(ctx context.Context, clients Clients, update plan.Update) error {
+	owner := apicalls.Named(clients.GetClient().Scheme(), *update.Live)
+	err := clients.GetAPIReader().Get(ctx, client.ObjectKeyFromObject(owner), owner)
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read the new owner %s: %w", update.Live, err)
+	}
+	if err != nil || owner.GetUID() != update.Live.UID || owner.GetDeletionTimestamp() != nil {
+		target := update.Target()
+		cause := fmt.Errorf("its new owner %s is gone or is being deleted", update.Live)
+		return apierrors.NewConflict(schema.GroupResource{Resource: target.Kind}, target.Name, cause)
+	}
+	return nil
+}
