@@ -1,0 +1,196 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/informers"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/record"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubeplan/kubeplan/internal/faulttest"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// An informer that waits for a bookmark needs a minute. The default leaves time for a busy machine.
+var firstPlanWithin = flag.Duration("first-plan", 30*time.Second, "how soon a new leader has to plan")
+
+const (
+	replicated = `
+apiVersion: apps/v1
+kind: %[1]s
+metadata: {namespace: %[2]s, name: %[3]s}
+spec:
+  replicas: %[4]d
+  selector: {matchLabels: {app: %[3]s}}
+  template:
+    metadata: {labels: {app: %[3]s}}
+    spec: {containers: [{name: main, image: "server:1"}]}`
+	job = `
+apiVersion: batch/v1
+kind: Job
+metadata: {namespace: %[1]s, name: %[2]s}
+spec:
+  completions: 20
+  parallelism: 4
+  template:
+    metadata: {labels: {app: %[2]s}}
+    spec: {restartPolicy: Never, containers: [{name: main, image: %[2]s}]}`
+	newImage = `{"spec": {"template": {"spec": {"containers": [{"name": "main", "image": "server:2"}]}}}}`
+)
+
+// The leader changes during two rollouts and a Job, while watches are late and responses get lost.
+func TestFaults(t *testing.T) {
+	c := testenv.Start(t)
+	c.AddNodes(2, map[string]components.Behavior{"server:2": {Ready: 500 * time.Millisecond}, "task": {Run: time.Second}})
+	faulttest.ForEachNetwork(t, []string{"pods", "replicasets", "jobs", faulttest.All}, func(t *testing.T, network *faulttest.Network) {
+		namespace, config := network.Late, rest.CopyConfig(c.Config)
+		config.Wrap(network.Wrap)
+		succeed(t, c.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+		pods := kubernetes.NewForConfigOrDie(c.Config).CoreV1().Pods(namespace)
+		web := faulttest.WatchPods(t, pods, "app=web")
+		db := faulttest.WatchPods(t, pods, "app=db")
+		tasks := faulttest.WatchPods(t, pods, "app=task")
+
+		leader := start(t, config, namespace)
+		deployment := c.Apply(t, fmt.Sprintf(replicated, "Deployment", namespace, "web", 10))[0]
+		set := c.Apply(t, fmt.Sprintf(replicated, "StatefulSet", namespace, "db", 3))[0]
+		web.AwaitReady(10, "server:1")
+		standby := start(t, config, namespace)
+		db.AwaitReady(3, "server:1")
+		web.Expect("new Deployment", faulttest.Counts{Created: 10, MostActive: 10})
+		db.Expect("new StatefulSet", faulttest.Counts{Created: 3, MostActive: 3})
+
+		task := c.Apply(t, fmt.Sprintf(job, namespace, "task"))[0].(*batchv1.Job)
+		succeed(t, c.Patch(t.Context(), deployment, client.RawPatch(types.MergePatchType, []byte(newImage))))
+		succeed(t, c.Patch(t.Context(), set, client.RawPatch(types.MergePatchType, []byte(newImage))))
+		tasks.AwaitCreated(1)
+		web.AwaitCreated(1)
+		leader.stop()
+
+		web.AwaitReady(10, "server:2")
+		db.AwaitReady(3, "server:2")
+		tasks.AwaitCreated(20)
+		testenv.Eventually(t, func() string {
+			succeed(t, c.Get(t.Context(), client.ObjectKeyFromObject(task), task))
+			if !workloads.Status(task).Done || task.Status.Succeeded != 20 {
+				return fmt.Sprintf("the Job has the status %+v", task.Status)
+			}
+			return ""
+		})
+		web.Expect("Deployment", faulttest.Counts{Created: 10, MostActive: 13, LeastReady: 8})
+		db.Expect("StatefulSet", faulttest.Counts{Created: 3, MostActive: 3, LeastReady: 2})
+		tasks.Expect("Job", faulttest.Counts{Created: 20, MostActive: 4})
+
+		lease := &coordinationv1.Lease{}
+		succeed(t, c.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: programName}, lease))
+		delay := standby.firstPlan.Load().Sub(lease.Spec.AcquireTime.Time)
+		t.Logf("the new leader planned %s after it got the Lease", delay)
+		if delay < 0 || delay > *firstPlanWithin {
+			t.Errorf("want between 0s and %s", *firstPlanWithin)
+		}
+		expectCleanup(t, c, namespace)
+	})
+}
+
+// expectCleanup checks that the pods of a deleted Job lose their finalizer.
+func expectCleanup(t *testing.T, c *testenv.Cluster, namespace string) {
+	pods, own := kubernetes.NewForConfigOrDie(c.Config).CoreV1().Pods(namespace), metav1.ListOptions{LabelSelector: "app=endless"}
+	watched := faulttest.WatchPods(t, pods, own.LabelSelector)
+	endless := c.Apply(t, fmt.Sprintf(job, namespace, "endless"))[0]
+	watched.AwaitCreated(4)
+	succeed(t, c.Delete(t.Context(), endless, client.PropagationPolicy(metav1.DeletePropagationBackground)))
+	testenv.Eventually(t, func() string {
+		succeed(t, pods.DeleteCollection(t.Context(), metav1.DeleteOptions{}, own)) // in place of the garbage collector
+		list, err := pods.List(t.Context(), own)
+		succeed(t, err)
+		if len(list.Items) > 0 {
+			return fmt.Sprintf("%d pods of a deleted Job are left", len(list.Items))
+		}
+		return ""
+	})
+}
+
+func TestMistakesInAKind(t *testing.T) {
+	for want, kind := range map[string]workloads.Kind{
+		`add "Node" to Observes`:       {Name: "Job", ObservesAll: []string{"Node"}},
+		"cannot watch the kind Backup": {Name: "Job", Observes: []string{"Backup"}},
+	} {
+		_, err := newControllers([]workloads.Kind{kind}, informers.NewSharedInformerFactory(nil, 0), server{})
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestMistakesInAPlan(t *testing.T) {
+	kind := workloads.Kind{Name: "Job"}
+	kind.Plan = func(_ plan.Object, observed workloads.Observed) (result workloads.Result, err error) {
+		observed.List("ConfigMap")
+		result.Actions = []plan.Action{plan.Create{Object: &corev1.Secret{}}}
+		return result, nil
+	}
+	events, task := record.NewFakeRecorder(10), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "task"}}
+	all, err := newControllers([]workloads.Kind{kind}, informers.NewSharedInformerFactory(nil, 0), server{events: events})
+	succeed(t, err)
+	succeed(t, all["Job"].view["Job"].Add(task))
+	all["Job"].reconcile(t.Context(), plan.RefTo(task))
+	close(events.Events)
+	for _, want := range []string{"NotObserved the planner lists the kind ConfigMap", "Invalid the plan writes Secret"} {
+		if got := <-events.Events; !strings.Contains(got, want) {
+			t.Errorf("got the event %q, want %s", got, want)
+		}
+	}
+}
+
+// replica is one instance of the program.
+type replica struct {
+	stop      func()
+	firstPlan atomic.Pointer[time.Time]
+}
+
+func start(t *testing.T, config *rest.Config, namespace string) *replica {
+	r, kinds := &replica{}, workloads.All()
+	for i, kind := range kinds {
+		kinds[i].Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+			r.firstPlan.CompareAndSwap(nil, &observed.Now)
+			return kind.Plan(workload, observed)
+		}
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	running.Go(func() {
+		if err := run(ctx, config, namespace, kinds...); err != nil {
+			t.Error(err)
+		}
+	})
+	r.stop = func() {
+		cancel()
+		running.Wait()
+	}
+	t.Cleanup(r.stop)
+	return r
+}
+
+func succeed(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
