@@ -32,7 +32,7 @@ func findEnd(j job, found observedPods, counts podCounts, now time.Time) ending 
 		return ending{batchv1.JobSuccessCriteriaMet, reason, message, false}
 	}
 	spec := j.Spec
-	failedIndexes := counts.failedIndexes.size()
+	failedIndexes := counts.failedIndexes.Size()
 	if message := failJobMessage(j, found); message != "" {
 		return fail(batchv1.JobReasonPodFailurePolicy, message)
 	}

@@ -7,6 +7,8 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/internal/planner/indexset"
 )
 
 // failJobMessage says which failed pod fails the whole Job, by a rule of podFailurePolicy with the
@@ -76,18 +78,18 @@ func matchConditions(p pod, patterns []batchv1.PodFailurePolicyOnPodConditionsPa
 // successPolicyMessage says which rule of successPolicy the completed indexes meet. A rule requires
 // all of its succeededIndexes, or succeededCount of its succeededIndexes, or succeededCount of all
 // indexes.
-func successPolicyMessage(j job, completed indexSet) string {
+func successPolicyMessage(j job, completed indexset.Set) string {
 	if j.Spec.SuccessPolicy == nil || len(completed) == 0 {
 		return ""
 	}
 	for i, rule := range j.Spec.SuccessPolicy.Rules {
-		reached, required := completed.size(), 0
+		reached, required := completed.Size(), 0
 		if rule.SucceededIndexes != nil {
-			asked, _ := parseIndexes(*rule.SucceededIndexes, int(*j.Spec.Completions))
-			if required = asked.size(); required == 0 {
+			asked, _ := indexset.Parse(*rule.SucceededIndexes, int(*j.Spec.Completions))
+			if required = asked.Size(); required == 0 {
 				continue
 			}
-			reached = completed.size() + asked.size() - completed.union(asked).size() // the indexes in both sets
+			reached = completed.Size() + asked.Size() - completed.Union(asked).Size() // the indexes in both sets
 		}
 		if rule.SucceededCount != nil {
 			required = int(*rule.SucceededCount)

@@ -59,10 +59,10 @@ func splitUncounted(s state, staying []pod) (countable []pod, lastFailed map[int
 		return s.found.uncounted, nil
 	}
 	lastFailed = map[int]pod{}
-	done := s.counts.completed.union(s.counts.failedIndexes).with(completionIndexes(staying)...)
+	done := s.counts.completed.Union(s.counts.failedIndexes).With(completionIndexes(staying)...)
 	for _, p := range s.found.uncounted {
 		last, exists := lastFailed[p.index]
-		if p.failed && p.index != noIndex && !done.has(p.index) && (!exists || compareAttempts(last, p) < 0) {
+		if p.failed && p.index != noIndex && !done.Has(p.index) && (!exists || compareAttempts(last, p) < 0) {
 			lastFailed[p.index] = p
 		}
 	}

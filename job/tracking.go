@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/indexset"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/refusals"
@@ -25,9 +26,9 @@ const maxUncounted = 500
 type podCounts struct {
 	succeeded, failed int
 
-	completed, failedIndexes indexSet // of an Indexed Job
+	completed, failedIndexes indexset.Set // of an Indexed Job
 
-	recorded indexSet // the indexes that the stored status has as completed or failed
+	recorded indexset.Set // the indexes that the stored status has as completed or failed
 }
 
 func count(j job, found observedPods) podCounts {
@@ -37,11 +38,11 @@ func count(j job, found observedPods) podCounts {
 		failed:    int(status.Failed) + len(status.UncountedTerminatedPods.Failed),
 	}
 	if j.isIndexed() {
-		c.completed, _ = parseIndexes(status.CompletedIndexes, int(*j.Spec.Completions))
+		c.completed, _ = indexset.Parse(status.CompletedIndexes, int(*j.Spec.Completions))
 		if status.FailedIndexes != nil {
-			c.failedIndexes, _ = parseIndexes(*status.FailedIndexes, int(*j.Spec.Completions))
+			c.failedIndexes, _ = indexset.Parse(*status.FailedIndexes, int(*j.Spec.Completions))
 		}
-		c.recorded = c.completed.union(c.failedIndexes)
+		c.recorded = c.completed.Union(c.failedIndexes)
 	}
 
 	var completed, failedIndexes []int
@@ -59,11 +60,11 @@ func count(j job, found observedPods) podCounts {
 		}
 	}
 	if j.isIndexed() {
-		c.completed = c.completed.with(completed...)
+		c.completed = c.completed.With(completed...)
 		// An index is completed or failed, never both. If two of its pods finish at the same time,
 		// the success counts.
-		c.failedIndexes = c.failedIndexes.with(slices.DeleteFunc(failedIndexes, c.completed.has)...)
-		c.succeeded = c.completed.size()
+		c.failedIndexes = c.failedIndexes.With(slices.DeleteFunc(failedIndexes, c.completed.Has)...)
+		c.succeeded = c.completed.Size()
 	}
 	return c
 }
@@ -75,7 +76,7 @@ func (c podCounts) mustRecord(j job, p pod) bool {
 	case p.listed, j.isIndexed() && p.index == noIndex:
 		return false
 	case p.succeeded():
-		return !c.recorded.has(p.index)
+		return !c.recorded.Has(p.index)
 	}
 	return p.failed && !isIgnored(j, p)
 }

@@ -16,6 +16,7 @@ import (
 	utilvalidation "k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/kubeplan/kubeplan/internal/planner/indexset"
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
 )
 
@@ -173,8 +174,8 @@ func validateSuccessPolicy(rules []batchv1.SuccessPolicyRule, completions int32,
 			errs = append(errs, field.Required(path, "at least one of succeededCount or succeededIndexes must be specified"))
 		}
 		if text := rule.SucceededIndexes; text != nil {
-			indexes, err := parseIndexes(*text, int(completions))
-			limit = int32(indexes.size())
+			indexes, err := indexset.Parse(*text, int(completions))
+			limit = int32(indexes.Size())
 			if err != nil {
 				errs = append(errs, field.Invalid(path.Child("succeededIndexes"), *text, err.Error()))
 			}

@@ -1,4 +1,5 @@
-package job
+// Package indexset has the sets of completion indexes of an Indexed Job.
+package indexset
 
 import (
 	"cmp"
@@ -8,20 +9,20 @@ import (
 	"strings"
 )
 
-// indexSet is a set of completion indexes, in the form of status.completedIndexes: "1-5,7". The
+// Set is a set of completion indexes, in the form of status.completedIndexes: "1-5,7". The
 // intervals ascend, and there is a gap between any two. So the cost of a set depends on the number
 // of intervals, not on the number of indexes.
-type indexSet []interval
+type Set []interval
 
 type interval struct{ first, last int }
 
-// parseIndexes parses a text such as "1-5,7". It drops the indexes that are not below completions.
+// Parse parses a text such as "1-5,7". It drops the indexes that are not below completions.
 // The error names the first invalid part of the text.
-func parseIndexes(text string, completions int) (indexSet, error) {
+func Parse(text string, completions int) (Set, error) {
 	if text == "" {
 		return nil, nil
 	}
-	var set indexSet
+	var set Set
 	var invalid error
 	next := 0 // the lowest index that may follow
 	for part := range strings.SplitSeq(text, ",") {
@@ -49,9 +50,9 @@ func parseIndexes(text string, completions int) (indexSet, error) {
 }
 
 // merge sorts intervals and joins those that overlap or touch.
-func merge(intervals []interval) indexSet {
+func merge(intervals []interval) Set {
 	slices.SortFunc(intervals, func(a, b interval) int { return cmp.Compare(a.first, b.first) })
-	var set indexSet
+	var set Set
 	for _, next := range intervals {
 		if end := len(set) - 1; end >= 0 && next.first <= set[end].last+1 {
 			set[end].last = max(set[end].last, next.last)
@@ -62,9 +63,11 @@ func merge(intervals []interval) indexSet {
 	return set
 }
 
-func (s indexSet) union(other indexSet) indexSet { return merge(slices.Concat(s, other)) }
+// Union returns the indexes that are in either set.
+func (s Set) Union(other Set) Set { return merge(slices.Concat(s, other)) }
 
-func (s indexSet) with(indexes ...int) indexSet {
+// With returns a copy of the set with more indexes.
+func (s Set) With(indexes ...int) Set {
 	intervals := slices.Clone(s)
 	for _, index := range indexes {
 		intervals = append(intervals, interval{index, index})
@@ -72,20 +75,22 @@ func (s indexSet) with(indexes ...int) indexSet {
 	return merge(intervals)
 }
 
-func (s indexSet) size() (size int) {
+// Size returns the number of indexes.
+func (s Set) Size() (size int) {
 	for _, part := range s {
 		size += part.last - part.first + 1
 	}
 	return size
 }
 
-func (s indexSet) has(index int) bool {
+// Has reports whether the index is in the set.
+func (s Set) Has(index int) bool {
 	at, _ := slices.BinarySearchFunc(s, index, func(part interval, index int) int { return cmp.Compare(part.last, index) })
 	return at < len(s) && s[at].first <= index
 }
 
-// firstMissing returns the lowest indexes below completions that are not in the set, at most count.
-func (s indexSet) firstMissing(count, completions int) (missing []int) {
+// FirstMissing returns the lowest indexes below completions that are not in the set, at most count.
+func (s Set) FirstMissing(count, completions int) (missing []int) {
 	next := 0
 	for _, part := range append(slices.Clone(s), interval{completions, completions}) {
 		for ; next < part.first && len(missing) < count; next++ {
@@ -98,7 +103,7 @@ func (s indexSet) firstMissing(count, completions int) (missing []int) {
 
 // String returns the set in the format of the status. Two consecutive indexes are written as "1,2",
 // not as "1-2".
-func (s indexSet) String() string {
+func (s Set) String() string {
 	var parts []string
 	for _, part := range s {
 		separator := "-"
