@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -20,12 +21,12 @@ func Data(template *corev1.PodTemplateSpec) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var fields map[string]any
-	if err := json.Unmarshal(data, &fields); err != nil {
-		return nil, err
+	// A template always has the field spec, so the comma is right.
+	data = slices.Concat([]byte(`{"spec":{"template":{"$patch":"replace",`), data[len("{"):], []byte("}}"))
+	if sortKeys(data) {
+		return data, nil
 	}
-	fields["$patch"] = "replace"
-	return json.Marshal(map[string]any{"spec": map[string]any{"template": fields}})
+	return normalize(data)
 }
 
 // Template returns the pod template that a revision holds.
@@ -55,7 +56,10 @@ func (h History) Matching(template *corev1.PodTemplateSpec) (History, error) {
 	}
 	for _, matches := range []func(*appsv1.ControllerRevision) bool{
 		func(r *appsv1.ControllerRevision) bool { return bytes.Equal(r.Data.Raw, data) },
-		func(r *appsv1.ControllerRevision) bool { return bytes.Equal(normalize(r.Data.Raw), data) },
+		func(r *appsv1.ControllerRevision) bool {
+			normalized, err := normalize(r.Data.Raw)
+			return err == nil && bytes.Equal(normalized, data)
+		},
 		func(r *appsv1.ControllerRevision) bool {
 			held, err := Template(r)
 			return err == nil && templates.Equal(held, template)
@@ -75,12 +79,11 @@ func (h History) Matching(template *corev1.PodTemplateSpec) (History, error) {
 	return nil, nil
 }
 
-// normalize writes JSON as Data does. It returns nil if the data is not JSON.
-func normalize(data []byte) []byte {
+// normalize writes any JSON as Data does.
+func normalize(data []byte) ([]byte, error) {
 	var value any
-	if json.Unmarshal(data, &value) != nil {
-		return nil
+	if err := json.Unmarshal(data, &value); err != nil {
+		return nil, err
 	}
-	normalized, _ := json.Marshal(value)
-	return normalized
+	return json.Marshal(value)
 }

@@ -50,6 +50,65 @@ func TestData(t *testing.T) {
 	equal(t, "hash after a collision", revisions.Hash([]byte(data), &one), "7d9765455")
 }
 
+// dataByDecoding is the plain and slow way to compute the data.
+func dataByDecoding(template *corev1.PodTemplateSpec) ([]byte, error) {
+	data, err := json.Marshal(template)
+	if err != nil {
+		return nil, err
+	}
+	var fields map[string]any
+	if err := json.Unmarshal(data, &fields); err != nil {
+		return nil, err
+	}
+	fields["$patch"] = "replace"
+	return json.Marshal(map[string]any{"spec": map[string]any{"template": fields}})
+}
+
+// One other byte would change the name of a revision.
+func FuzzData(f *testing.F) {
+	for _, text := range []string{"", "a", "app!", "<", `"},[`, `\`, "\n\x00", "é\u2028", "\xff", "\ufffd"} {
+		f.Add(text, "value", int64(30), "")
+		f.Add("key", text, int64(-1), "")
+	}
+	f.Add("key", "value", int64(1<<53+1), "")
+	for _, managed := range []string{`{"b": 1.0, "a": "\u0061", "b": []}`, `{"a":1e999}`, "{"} {
+		f.Add("key", "value", int64(0), managed)
+	}
+	f.Fuzz(func(t *testing.T, key, value string, number int64, managed string) {
+		drawn := template(value)
+		drawn.Annotations = map[string]string{key: value, "app": "", "Z": ""}
+		drawn.Spec.InitContainers = []corev1.Container{{Name: "b", TTY: true}, {Name: "a", Command: []string{value, ""}}}
+		drawn.Spec.SecurityContext = &corev1.PodSecurityContext{RunAsUser: &number, SupplementalGroups: []int64{number, 1}}
+		if managed != "" {
+			fields := &metav1.FieldsV1{}
+			if err := fields.UnmarshalJSON([]byte(managed)); err != nil {
+				t.Skip(err)
+			}
+			drawn.ManagedFields = []metav1.ManagedFieldsEntry{{FieldsV1: fields}}
+		}
+		for _, template := range []*corev1.PodTemplateSpec{drawn, {}, {Spec: corev1.PodSpec{Containers: []corev1.Container{}}}} {
+			got, err := revisions.Data(template)
+			want, wantErr := dataByDecoding(template)
+			if !bytes.Equal(got, want) || (err == nil) != (wantErr == nil) {
+				t.Errorf("got %s, %v\nwant %s, %v", got, err, want, wantErr)
+			}
+		}
+	})
+}
+
+func BenchmarkData(b *testing.B) {
+	for name, data := range map[string]func(*corev1.PodTemplateSpec) ([]byte, error){"Data": revisions.Data, "decoding": dataByDecoding} {
+		b.Run(name, func(b *testing.B) {
+			held := template("app:1")
+			for b.Loop() {
+				if _, err := data(held); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
 func TestTemplate(t *testing.T) {
 	held, err := revisions.Template(revision("a", 1, holding(dataOf(t, template("app:1")))))
 	if err != nil || held.Spec.Containers[0].Image != "app:1" {
