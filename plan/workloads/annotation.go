@@ -124,9 +124,20 @@ const annotationName = "annotation " + PolicyAnnotation
 
 // override returns the policy with the fields of an annotation.
 func override[P any](policy P, annotation string) (P, error) {
+	data, err := cachedPolicyJSON[P](annotation)
+	if err != nil {
+		return policy, err
+	}
+	err = manifest.Strict(annotationName, data, &policy)
+	return policy, err
+}
+
+// policyJSON returns the fields of an annotation that belong to the policy P.
+func policyJSON[P any](annotation string) ([]byte, error) {
+	var policy P
 	fields, err := policyFields(annotationName, []byte(annotation))
 	if err != nil {
-		return policy, fmt.Errorf("%w: write it as {field: value, field: value}", err)
+		return nil, fmt.Errorf("%w: write it as {field: value, field: value}", err)
 	}
 	// A Deployment copies its annotations to its new ReplicaSet, so both kinds accept the fields of
 	// both policies.
@@ -134,7 +145,7 @@ func override[P any](policy P, annotation string) (P, error) {
 	switch any(policy).(type) {
 	case rollout.Policy:
 		if _, isSet := fields["keep"]; isSet {
-			return policy, fmt.Errorf("%s: keep is only for a ReplicaSet without a Deployment: remove it", annotationName)
+			return nil, fmt.Errorf("%s: keep is only for a ReplicaSet without a Deployment: remove it", annotationName)
 		}
 		ofRelative = generic.Without(fieldNames[replicaset.Policy](), func(name string) bool { return name == "keep" })
 	case replicaset.Policy:
@@ -148,21 +159,16 @@ func override[P any](policy P, annotation string) (P, error) {
 			delete(fields, field)
 		default:
 			choices := strings.Join(slices.Concat(known, ofRelative), ", ")
-			return policy, fmt.Errorf("%s: unknown field %q: choose from %s", annotationName, field, choices)
+			return nil, fmt.Errorf("%s: unknown field %q: choose from %s", annotationName, field, choices)
 		}
 	}
 	if _, isDeployment := any(policy).(rollout.Policy); isDeployment && len(fields) < count {
 		// Users look for errors at the Deployment, not at its ReplicaSet.
 		if _, err := WithPolicies(annotationName, []byte(annotation), ReplicaSet(replicaset.Policy{})); err != nil {
-			return policy, err
+			return nil, err
 		}
 	}
-	data, err := json.Marshal(fields)
-	if err != nil {
-		return policy, err
-	}
-	err = manifest.Strict(annotationName, data, &policy)
-	return policy, err
+	return json.Marshal(fields)
 }
 
 // fieldNames returns the fields of a policy as they are written in YAML.

@@ -10,8 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/replicaset"
 )
 
 func annotated(t *testing.T, kind, policy string) plan.Object {
@@ -41,6 +43,35 @@ func TestAnnotationOverridesTheFile(t *testing.T) {
 		if got := strings.Count(fmt.Sprint(result.Actions), "create Pod"); err != nil || got != want {
 			t.Errorf("%q: %d pods are created (%v), want %d", policy, got, err, want)
 		}
+	}
+}
+
+// The annotations are cached. There are more of them here than the cache holds.
+func TestAnnotationDoesNotDependOnEarlierPlans(t *testing.T) {
+	for _, test := range []struct {
+		name                  string
+		kind                  workloads.Kind
+		wantPods, wantInvalid int
+	}{
+		{name: "one policy", kind: workloads.ReplicaSet(replicaset.Policy{Burst: 1}), wantPods: 1},
+		{name: "another policy", kind: workloads.ReplicaSet(replicaset.Policy{Burst: 2}), wantPods: 2},
+		{name: "another kind", kind: workloads.DaemonSet(daemonset.Policy{}), wantInvalid: 1},
+	} {
+		check := func(t *testing.T, number int) {
+			result, err := test.kind.Plan(annotated(t, test.kind.Name, fmt.Sprint("partition: ", number)), nothingElse)
+			pods := strings.Count(fmt.Sprint(result.Actions), "create Pod")
+			invalid := strings.Count(fmt.Sprint(result.Events), "InvalidPolicy")
+			if err != nil || pods != test.wantPods || invalid != test.wantInvalid {
+				t.Fatalf("%s: actions %v, events %v, error %v", test.name, result.Actions, result.Events, err)
+			}
+		}
+		check(t, 0)
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			for number := range 600 {
+				check(t, number)
+			}
+		})
 	}
 }
 
