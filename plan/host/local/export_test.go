@@ -1,8 +1,4 @@
 package local
 
-// ForgetIndex makes the next Settle take each object for a changed one.
-func (h *Host) ForgetIndex() {
-	store := h.index.store
-	h.index = index{}
-	h.index.follow(store)
-}
+// Untidy makes the next Settle look for garbage, whatever has changed.
+func (h *Host) Untidy() { h.index.isTidy = false }

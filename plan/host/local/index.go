@@ -27,23 +27,18 @@ var indexedKinds = map[string]string{
 // index finds the objects that matter to a workload, so that a plan does not read the whole
 // namespace. It also knows when these objects have last changed.
 type index struct {
-	store   apiserver.Server // as far as the index has followed it
-	changes int              // so far
-	groups  map[indexKey]group
+	store   apiserver.Server      // as far as the index has followed it
+	names   map[indexKey][]string // sorted
+	changes changes
 	isTidy  bool // no change since the last call of Host.tidy gives it work
 }
 
-// indexKey names a group. With only a kind, it stands for all objects of that kind.
+// indexKey names a group of objects. With only a kind, it stands for all objects of that kind.
 type indexKey struct {
 	kind, namespace string
 	// workload is the name of the controller of an object, or the name after which the object is
 	// named. Orphans also have the empty name.
 	workload string
-}
-
-type group struct {
-	names     []string // sorted. The group of a whole kind has none.
-	changedAt int      // the value of index.changes. It is 0 for a group that does not exist.
 }
 
 // keysOf returns the groups of an object, which may be nil.
@@ -68,34 +63,37 @@ func (x *index) note(before, after plan.Object) {
 	if before == after { // a store replaces the object that it writes
 		return
 	}
-	kind := plan.KindOf(cmp.Or(after, before)).Kind
-	if x.groups == nil {
-		x.groups = map[indexKey]group{}
+	ref := plan.RefTo(cmp.Or(after, before))
+	if x.names == nil {
+		x.names = map[indexKey][]string{}
 	}
-	x.changes++
 	x.isTidy = x.isTidy && staysTidy(before, after)
-	x.groups[indexKey{kind: kind}] = group{changedAt: x.changes}
-	for _, key := range keysOf(kind, after) {
-		names := x.groups[key].names
-		at, _ := slices.BinarySearch(names, after.GetName())
-		x.groups[key] = group{names: slices.Insert(names, at, after.GetName()), changedAt: x.changes}
+	x.changes.add(indexKey{kind: ref.Kind})
+	x.changes.add(ownKey(ref))
+	for _, key := range keysOf(ref.Kind, after) {
+		x.changes.add(key)
+		at, _ := slices.BinarySearch(x.names[key], ref.Name)
+		x.names[key] = slices.Insert(x.names[key], at, ref.Name)
 	}
-	for _, key := range keysOf(kind, before) {
-		names := x.groups[key].names
-		if at, found := slices.BinarySearch(names, before.GetName()); found {
-			names = slices.Delete(names, at, at+1)
+	for _, key := range keysOf(ref.Kind, before) {
+		x.changes.add(key)
+		if at, found := slices.BinarySearch(x.names[key], ref.Name); found {
+			x.names[key] = slices.Delete(x.names[key], at, at+1)
 		}
-		x.groups[key] = group{names: names, changedAt: x.changes}
-		if len(names) == 0 {
-			delete(x.groups, key)
+		if len(x.names[key]) == 0 {
+			delete(x.names, key)
 		}
 	}
 }
 
 // follow notes each difference to a store, whoever has written it.
 func (x *index) follow(store apiserver.Server) {
-	if !slices.Equal(x.store.Kinds(), store.Kinds()) { // a new kind can change what a name means
-		*x = index{changes: x.changes + 1}
+	// A new kind can change what the name of a kind means, so begin again.
+	if !slices.Equal(x.store.Kinds(), store.Kinds()) {
+		for _, kind := range x.store.Kinds() {
+			x.compare(x.store.List(kind, ""), nil)
+		}
+		x.store = apiserver.Server{}
 	}
 	for _, kind := range store.Kinds() {
 		x.compare(x.store.List(kind, ""), store.List(kind, ""))
@@ -134,7 +132,6 @@ func (x *index) compare(old, current []plan.Object) {
 func (h *Host) catchUp() {
 	if h.index.store.Version() != h.Store.Version() {
 		h.index.follow(h.Store)
-		h.catchUps++
 	}
 }
 

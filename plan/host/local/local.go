@@ -59,11 +59,10 @@ type Host struct {
 	//     the objects all the same, but a controller in a cluster would not.
 	Record func(workload plan.Ref, event plan.Event)
 
-	kinds    []workloads.Kind
-	states   map[types.UID]*state
-	index    index
-	rounds   int // of all calls of Settle
-	catchUps int // how often a function of the user has written to the store
+	kinds  []workloads.Kind
+	states map[types.UID]*state
+	index  index
+	rounds int // of all calls of Settle
 }
 
 // state is what the host remembers of a workload.
@@ -144,25 +143,24 @@ func (h *Host) planAll(now time.Time) (wake time.Time) {
 }
 
 func (h *Host) planKind(now time.Time, kind *workloads.Kind) (wake time.Time) {
-	needsFinalizer, listedAt := isSameFunc(kind.Plan, cleanupOfJobs), h.catchUps
+	needsFinalizer := isSameFunc(kind.Plan, cleanupOfJobs)
 	for _, workload := range h.Store.List(kinds.QualifiedName(kind.APIVersion, kind.Name), "") {
 		if needsFinalizer && len(workload.GetFinalizers()) == 0 {
 			continue
 		}
 		s := h.states[workload.GetUID()]
-		if s == nil || s.rest.workload != workload && s.ref != plan.RefTo(workload) { // a replaced store may reuse the UID
-			s = &state{Workload: host.Workload{Kind: kind.Name}, ref: plan.RefTo(workload)}
-			h.states[workload.GetUID()] = s
-		}
-		s.seenInRound = h.rounds
-		isAsListed := h.catchUps == listedAt // otherwise Record may have changed the workload
-		if isAsListed && s.rest.lasts(now, kind, workload, &h.index) {
-			wake = plan.Earliest(wake, s.rest.wake)
+		if s != nil && s.rest.lasts(now, kind, &h.index.changes) {
+			s.seenInRound, wake = h.rounds, plan.Earliest(wake, s.rest.wake)
 			continue
 		}
-		changes := h.index.changes
+		if ref := plan.RefTo(workload); s == nil || s.ref != ref { // a replaced store may reuse the UID
+			s = &state{Workload: host.Workload{Kind: kind.Name}, ref: ref}
+			h.states[ref.UID] = s
+		}
+		s.seenInRound = h.rounds
+		changes := h.index.changes.count
 		wake = plan.Earliest(wake, h.reconcile(now, kind, s))
-		if h.index.changes != changes {
+		if h.index.changes.count != changes {
 			s.wroteInRound = h.rounds
 		}
 	}
@@ -200,7 +198,8 @@ func (h *Host) reconcile(now time.Time, kind *workloads.Kind, s *state) (wake ti
 		observed := workloads.Observed{Now: now, Undone: undone, Memory: memory, List: l.all, Intercept: l.intercept}
 		result, err := kind.Plan(workload, observed)
 		if err == nil && isAtRest(kind, observed, result) {
-			s.rest = rest{kind: kind, workload: workload, seen: l.seen, since: now, wake: result.Wake}
+			l.read(ownKey(s.ref))
+			s.rest = rest{kind: kind, seen: l.seen, count: h.index.changes.count, since: now, wake: result.Wake}
 		}
 		return result.Result, result.Memory, err
 	}

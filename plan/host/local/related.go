@@ -12,18 +12,12 @@ import (
 // reader reads from the index for one plan, and remembers which groups it has read.
 type reader struct {
 	*index
-	seen []seenGroup
-}
-
-type seenGroup struct {
-	key       indexKey
-	changedAt int
+	seen []slot
 }
 
 func (r *reader) read(key indexKey) []string {
-	group := r.groups[key]
-	r.seen = append(r.seen, seenGroup{key, group.changedAt})
-	return group.names
+	r.seen = append(r.seen, slotOf(key))
+	return r.names[key]
 }
 
 // isIndexed reports whether a planner needs only the related objects of a kind. To choose a volume,

@@ -1,6 +1,7 @@
 package local
 
 import (
+	"hash/fnv"
 	"reflect"
 	"slices"
 	"time"
@@ -16,15 +17,44 @@ import (
 // function, so its plan stays like that until its input changes, or until its Wake.
 type rest struct {
 	kind        *workloads.Kind
-	workload    plan.Object
-	seen        []seenGroup
+	seen        []slot // of the workload, and of each group that the plan has read
+	count       int    // of the changes before the plan
 	since, wake time.Time
 }
 
-func (r rest) lasts(now time.Time, kind *workloads.Kind, workload plan.Object, x *index) bool {
+func (r *rest) lasts(now time.Time, kind *workloads.Kind, c *changes) bool {
 	isDue := now.Before(r.since) || !r.wake.IsZero() && !now.Before(r.wake)
-	hasChanged := func(seen seenGroup) bool { return x.groups[seen.key].changedAt != seen.changedAt }
-	return r.kind == kind && r.workload == workload && !isDue && !slices.ContainsFunc(r.seen, hasChanged)
+	return r.kind == kind && !isDue && !slices.ContainsFunc(r.seen, func(s slot) bool { return c.last[s] > r.count })
+}
+
+// changes knows when each group has last changed. Groups share a fixed number of slots, so a
+// lookup is fast, and a deleted workload leaves nothing behind. If two groups share a slot, the
+// host only makes a plan that it could have skipped.
+type changes struct {
+	count int
+	last  [slots]int // a value of count
+}
+
+type slot uint16
+
+const slots = 1 << 14
+
+func (c *changes) add(key indexKey) {
+	c.count++
+	c.last[slotOf(key)] = c.count
+}
+
+func slotOf(key indexKey) slot {
+	hash := fnv.New32a()
+	for _, part := range []string{key.kind, key.namespace, key.workload} {
+		hash.Write([]byte(part))
+	}
+	return slot(hash.Sum32() % slots)
+}
+
+// ownKey stands for one object.
+func ownKey(ref plan.Ref) indexKey {
+	return indexKey{kind: ref.Kind, namespace: ref.Namespace, workload: ref.Name}
 }
 
 // isAtRest reports whether the next plan would repeat a result that needs no work of the host.

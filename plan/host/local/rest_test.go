@@ -79,7 +79,7 @@ func TestSkippedPlansChangeNothing(t *testing.T) {
 		skipping, thorough := newRoughLife(t, workloads.All(), seed), newRoughLife(t, planningEverything(), seed)
 		for step := range 80 {
 			skipping.step()
-			thorough.ForgetIndex()
+			thorough.Untidy()
 			thorough.step()
 			want := []any{thorough.Store.Version(), thorough.wake, thorough.events}
 			if got := []any{skipping.Store.Version(), skipping.wake, skipping.events}; !reflect.DeepEqual(want, got) {
