@@ -83,7 +83,7 @@ func phase(pod *corev1.Pod, status *corev1.PodStatus) corev1.PodPhase {
 	var begun, running, succeeded, ended int
 	for i := range status.ContainerStatuses {
 		s := &status.ContainerStatuses[i]
-		if s.State.Waiting == nil || s.LastTerminationState.Terminated != nil {
+		if hasRun(*s) {
 			begun++
 		}
 		if s.State.Running != nil {

@@ -55,7 +55,7 @@ func (k *Kubelets) calmRestarts(pod *corev1.Pod, status *corev1.ContainerStatus)
 	if status.RestartCount == 0 && status.State.Terminated == nil {
 		return new(int32) // nothing to remember yet
 	}
-	key := string(pod.UID) + "/" + status.Name
+	key := containerKey(pod, status.Name)
 	if k.calm[key] != nil {
 		return k.calm[key]
 	}

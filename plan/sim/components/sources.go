@@ -19,7 +19,7 @@ const unmounted = "MountVolume.SetUp failed"
 // or a key that is not there. If a volume needs it, a real kubelet records the event FailedMount.
 // Here the status has the message of that event.
 func (k *Kubelets) holdBack(pod *corev1.Pod, status *corev1.ContainerStatus) bool {
-	if k.Exists == nil || status.State.Waiting == nil || status.LastTerminationState.Terminated != nil {
+	if k.Exists == nil || hasRun(*status) {
 		return false
 	}
 	for _, volume := range objects.MountedVolumes(&pod.Spec) {
