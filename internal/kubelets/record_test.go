@@ -5,6 +5,7 @@ package kubelets
 import (
 	"flag"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -161,6 +162,56 @@ var podScenes = map[string]podScene{
 			time.Sleep(30 * time.Second)
 		},
 	},
+	"new-image": {
+		words: "The server gets a new image. It takes 5 seconds to stop.",
+		spec:  `{containers: [{args: ["trap 'sleep 5; exit' TERM; sleep 3; httpd -p 80; sleep infinity & wait"], ` + isReady + `}]}`,
+		play:  (*recorder).updateInPlace,
+	},
+	"new-image-no-probe": {
+		words: "The server gets a new image, and has no probe.",
+		spec:  `{containers: [{` + serve + `}]}`,
+		play:  (*recorder).updateInPlace,
+	},
+	"new-image-sidecar": {
+		words: "A sidecar and an init container that has ended get a new image.",
+		spec: `{initContainers: [{name: init, args: ["sleep 1"]}, {name: sidecar, restartPolicy: Always, ` + serve + `, ` + isReady + `}],
+			containers: [{args: ["sleep infinity"]}]}`,
+		play: func(r *recorder) {
+			r.untilReady()
+			r.setImage("init=busybox:2", "sidecar=busybox:2")
+			r.untilReported(`"restartCount":1`)
+			r.untilReady()
+		},
+	},
+	"new-image-missing": {
+		words: "The server gets an image that the registry does not have, and then one that exists.",
+		spec:  healthyPod,
+		play: func(r *recorder) {
+			r.untilReady()
+			r.setImage("app=localhost:5000/app:2")
+			r.untilReported("ImagePullBackOff")
+			r.setImage("app=busybox:2")
+			r.untilReady()
+		},
+	},
+	"new-image-crash-loop": {
+		words: "The server gets a new image while it waits for its back-off.",
+		spec:  crashingPod,
+		play: func(r *recorder) {
+			r.untilReported("back-off 40s")
+			r.setImage("app=busybox:2")
+			r.untilReported(`"restartCount":5`)
+		},
+	},
+	"new-image-never-restarts": {
+		words: "The server gets a new image, and its pod has the restartPolicy Never.",
+		spec:  `{restartPolicy: Never, containers: [{` + serve + `, ` + isReady + `}]}`,
+		play: func(r *recorder) {
+			r.untilReady()
+			r.setImage("app=busybox:2")
+			time.Sleep(30 * time.Second)
+		},
+	},
 	"dead-node": {
 		words:   "The node loses its power for good. Kubernetes evicts the pod, which stays terminating.",
 		spec:    healthyPod,
@@ -179,6 +230,7 @@ func TestRecord(t *testing.T) {
 	t.Parallel()
 	// Kubernetes would otherwise evict nothing while most nodes have no power.
 	c := cluster.Start(t, "--unhealthy-zone-threshold=1")
+	c.Load(t, cluster.Image{Names: []string{"busybox:2"}, Layers: []string{c.Busybox()}})
 	shared := c.AddNodes(t, 1)[0]
 	tests := map[string]func(*testing.T){}
 	for name, scene := range podScenes {
@@ -207,4 +259,16 @@ func (r *recorder) reboot() {
 	time.Sleep(20 * time.Second)
 	r.act("the node boots", r.node.Boot)
 	r.node.WaitFor(r.t, corev1.ConditionTrue)
+}
+
+// setImage takes arguments such as "app=busybox:2". The recording has them as its action.
+func (r *recorder) setImage(images ...string) {
+	r.kubectl("set image "+strings.Join(images, " "), append([]string{"set", "image", "pod/app"}, images...)...)
+}
+
+func (r *recorder) updateInPlace() {
+	r.untilReady()
+	r.setImage("app=busybox:2")
+	r.untilReported(`"restartCount":1`)
+	r.untilReady()
 }

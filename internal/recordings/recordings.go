@@ -80,15 +80,24 @@ type Node struct {
 	Taints []corev1.Taint       `json:"taints,omitempty"`
 }
 
-// All returns the recordings in the order of their names. The caller may change them.
-func All() []Recording {
+// All returns the recordings in which the spec of the pod stays as it is, in the order of their
+// names. The caller may change them.
+func All() []Recording { return list(false) }
+
+// NewImages returns the recordings with an action such as "set image app=busybox:2". Each container
+// begins with busybox:1, but all moments have the last spec of the pod.
+func NewImages() []Recording { return list(true) }
+
+func list(withNewImage bool) []Recording {
 	entries, err := files.ReadDir("testdata")
 	if err != nil {
 		panic(err)
 	}
 	var all []Recording
 	for _, entry := range entries {
-		all = append(all, Named(strings.TrimSuffix(entry.Name(), ".yaml")))
+		if strings.HasPrefix(entry.Name(), "new-image") == withNewImage {
+			all = append(all, Named(strings.TrimSuffix(entry.Name(), ".yaml")))
+		}
 	}
 	return all
 }

@@ -71,6 +71,7 @@
 //     are terminated with the reason Unknown, and start again, the init containers first.
 //   - A container that has run needs no Secret or ConfigMap again. A real one cannot restart
 //     without them.
+//   - A new image in the spec of a pod restarts its container only with Options.RestartOnNewImage.
 //
 // The simulated kubelet also runs no probes and no hooks, records no events, and waits for each
 // claim of a pod, even if no container mounts it.
