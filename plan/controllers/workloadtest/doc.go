@@ -22,6 +22,8 @@
 // # What the cluster simulates
 //
 //   - All six workload kinds behave as in Kubernetes 1.37. No program runs in a pod.
+//   - A container or a sidecar restarts when its image is changed in the pod. Until the new one
+//     runs, the status has the old image. The pod stays ready if the image is ready at once.
 //   - There is one Node, unless the test creates Nodes first.
 //   - A PersistentVolumeClaim gets a volume, even if its StorageClass does not exist. It gets none
 //     if its storageClassName is "".

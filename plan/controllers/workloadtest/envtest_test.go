@@ -47,6 +47,7 @@ func TestEnvtest(t *testing.T) {
 		"migration": testMigration,
 		"repair":    testRepair,
 		"finish":    func(t *testing.T, cfg *rest.Config, c client.Client) { testFinish(t, c, workloadtest.Start(t, cfg)) },
+		"newImage":  func(t *testing.T, cfg *rest.Config, c client.Client) { testNewImage(t, c, workloadtest.Start(t, cfg)) },
 		"refusal":   testRefusal,
 		"subtests":  testSubtests,
 		"defaults":  testDefaults,

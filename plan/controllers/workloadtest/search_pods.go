@@ -51,8 +51,9 @@ func (w *world) whyStuck(pod *corev1.Pod) string {
 	}
 	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		waiting := status.State.Waiting
+		hasRestarted := status.RestartCount > 0 || status.LastTerminationState.Terminated != nil
 		switch {
-		case status.RestartCount > 0 || status.LastTerminationState.Terminated != nil:
+		case hasRestarted && !cluster.HasNewImage(pod, status):
 			return "its container exits"
 		case waiting == nil || waiting.Reason == "ContainerCreating" || waiting.Reason == "PodInitializing":
 		case waiting.Reason == "ErrImagePull" || waiting.Reason == "ImagePullBackOff": // they alternate
