@@ -67,7 +67,7 @@ func init() {
 }
 
 // A test that cannot fail proves nothing. The model checker finds these two bugs. The other bugs
-// need objects that the small cluster lacks, so TestRules and FuzzPlanner find them.
+// need objects that the small cluster lacks, so TestPlanner and FuzzPlanner find them.
 func TestBugsAreFound(t *testing.T) {
 	defer func(planted func(*input)) { bug = planted }(bug)
 	for _, name := range []string{"counts-failed-pods", "counts-terminating-pods"} {

@@ -19,11 +19,9 @@ import (
 // The planner reads nothing but its arguments.
 func TestPure(t *testing.T) { plantest.CheckPure(t, ".") }
 
-// The planner keeps the promises of package plan, whatever a cluster looks like.
-func TestRules(t *testing.T) { plantest.CheckRules(t, subject()) }
-
-// The workload reaches its goal, whatever has happened to the cluster before.
-func TestHistories(t *testing.T) { plantest.CheckHistories(t, scope(10)) }
+// The planner keeps the promises of package plan, whatever a cluster looks like. And the workload
+// reaches its goal, whatever has happened to the cluster before.
+func TestPlanner(t *testing.T) { plantest.Check(t, scope(10)) }
 
 // go test -fuzz FuzzPlanner checks the rules and the histories on ever new cases.
 func FuzzPlanner(f *testing.F) { plantest.Fuzz(f, scope(10)) }

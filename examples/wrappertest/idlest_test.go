@@ -15,8 +15,7 @@ import (
 
 func TestIdlestFirst(t *testing.T) {
 	scope := idlestScope(idlestFirst)
-	plantest.CheckRules(t, scope.Subject)
-	plantest.CheckHistories(t, scope)
+	plantest.Check(t, scope)
 
 	scope.Faults, scope.Budget = nil, plantest.Budget{Edits: 2}
 	if report := plantest.CheckStates(t, scope, 100_000); !report.Complete {

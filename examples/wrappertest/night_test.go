@@ -12,8 +12,7 @@ import (
 
 func TestPauseAtNight(t *testing.T) {
 	scope := nightScope(pauseAtNight)
-	plantest.CheckRules(t, scope.Subject)
-	plantest.CheckHistories(t, scope)
+	plantest.Check(t, scope)
 
 	// Each tick multiplies the states, so the search gets one pod, and only the edit of the image.
 	scope.Start[0].(*appsv1.Deployment).Spec.Replicas = new(int32(1))

@@ -18,13 +18,11 @@ import (
 func surgeScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	scope := plantest.WrapperScope(plantest.Deployments(), wrapper)
 	scope.Edits = append(scope.Edits, editMaxSurge("0"), editMaxSurge("100%"))
-	scope.Step = plantest.Deployments().Step // maxSurge and maxUnavailable of the stored spec hold
-	scope.Step = withOneMorePod(scope.Step)  // what the wrapper is meant to do
+	scope.Step = withOneMorePod(plantest.Deployments().Step) // your rule, and the bounds of the stored spec
 	return scope
 }
 
-func TestRules(t *testing.T)      { plantest.CheckRules(t, surgeScope(smallSurge).Subject) }
-func TestHistories(t *testing.T)  { plantest.CheckHistories(t, surgeScope(smallSurge)) }
+func TestSmallSurge(t *testing.T) { plantest.Check(t, surgeScope(smallSurge)) }
 func FuzzSmallSurge(f *testing.F) { plantest.Fuzz(f, surgeScope(smallSurge)) }
 
 func editMaxSurge(value string) plantest.Edit {

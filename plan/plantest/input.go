@@ -21,12 +21,14 @@ var errChangedInput = errors.New("the planner or its wrapper has changed its inp
 // which has no copy.
 func guarded(kind workloads.Kind) planFunc {
 	return func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		if kind.IsBuiltIn() || workload == nil || reflect.ValueOf(workload).IsNil() {
+		if kind.IsBuiltIn() || isNil(workload) {
 			return kind.Plan(workload, observed)
 		}
 		return planWithCopies(kind, workload, observed)
 	}
 }
+
+func isNil(workload plan.Object) bool { return workload == nil || reflect.ValueOf(workload).IsNil() }
 
 // planWithCopies gives the planner copies, and compares them with the originals afterward. The
 // states of a history share their objects. So a change of an original would rewrite the past, and

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -106,14 +107,17 @@ func ActivePods(at Snapshot) []*corev1.Pod {
 }
 
 // controls reports whether the workload is among the controllers above an object.
-func (s Snapshot) controls(obj plan.Object) bool {
+func (s Snapshot) controls(obj plan.Object) bool { return s.isBelow(obj, s.Workload.GetUID()) }
+
+// isBelow reports whether one of the controllers above an object has a UID.
+func (s Snapshot) isBelow(obj plan.Object, uid types.UID) bool {
 	const deepest = 8 // controllers may form a cycle
 	for range deepest {
 		controller := metav1.GetControllerOfNoCopy(obj)
 		if controller == nil {
 			return false
 		}
-		if controller.UID == s.Workload.GetUID() {
+		if controller.UID == uid {
 			return true
 		}
 		owner, err := s.Server.Get(plan.Ref{Kind: controller.Kind, Namespace: obj.GetNamespace(), Name: controller.Name})

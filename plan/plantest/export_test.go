@@ -1,0 +1,19 @@
+package plantest
+
+import (
+	"flag"
+	"testing"
+	"time"
+)
+
+// CheckEffects is a part of Check, with a search that gives up sooner.
+var CheckEffects = Scope.checkEffects
+
+// CheckHistoriesUntimed is CheckHistories with an output that does not depend on the clock. It
+// shortens a history to the end. Rapid would need minutes for that, so it shrinks nothing.
+func CheckHistoriesUntimed(t *testing.T, s Scope) {
+	if err := flag.Set("rapid.shrinktime", "0s"); err != nil {
+		t.Fatal(err)
+	}
+	s.checkHistories(t, func(*testing.T) time.Duration { return time.Hour })
+}
