@@ -8,11 +8,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -38,11 +36,7 @@ func afterAnnotation(bug func(workloads.Observed, *workloads.Result)) plantest.S
 	})
 	subject := plannertest.Mutated(plantest.ReplicaSets(), annotated)
 	subject.Step, subject.StaleStep = func(_, _ plantest.Snapshot) error { return nil }, nil
-	subject.Draw = func(*rapid.T) plantest.Snapshot { // a small snapshot leaves little to shrink
-		rs := subject.Start[0].(*appsv1.ReplicaSet).DeepCopy()
-		rs.UID = "uid-of-web"
-		return plantest.NewSnapshot(nil, rs)
-	}
+	subject = drawingStart(subject) // a small snapshot leaves little to shrink
 	subject.Edits = append(subject.Edits, plantest.EditOf("kubectl annotate rs web bug=on", "web", func(rs *appsv1.ReplicaSet) {
 		metav1.SetMetaDataAnnotation(&rs.ObjectMeta, "bug", "on")
 	}))
@@ -75,18 +69,18 @@ var failing = map[string]struct {
 	want []string // regular expressions
 }{
 	"a history": {
-		run:  func(t *testing.T) { plantest.CheckHistories(t, neverDeletes()) },
+		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, neverDeletes()) },
 		want: []string{"the goal is not reached", repeatsRandom},
 	},
 	"a history after a failure": {
 		run: func(t *testing.T) {
 			t.Error("an earlier failure")
-			plantest.CheckHistories(t, afterAnnotation(panics))
+			plantest.CheckHistoriesUntimed(t, afterAnnotation(panics))
 		},
 		want: []string{annotates, showsPanic, repeatsRandom},
 	},
 	"a history that does not come to rest": {
-		run:  func(t *testing.T) { plantest.CheckHistories(t, afterAnnotation(neverRests)) },
+		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, afterAnnotation(neverRests)) },
 		want: []string{annotates, `\d+ more steps`, "delete Pod", "does not come to rest", repeatsRandom},
 	},
 	"a cycle": {
@@ -125,35 +119,26 @@ func TestCounterexamples(t *testing.T) {
 	for name, test := range failing {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			// Each failure has to show before the timeout, without -rapid.shrinktime.
-			checkFailure(t, func() *exec.Cmd {
-				child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", "-test.timeout=20s")
-				child.Env = append(os.Environ(), "PLANTEST_FAIL="+name)
-				return child
-			}, test.want...)
+			child := exec.Command(os.Args[0], "-test.run=^TestCounterexamples$/formulas", shrinkToTheEnd)
+			child.Env = append(os.Environ(), "PLANTEST_FAIL="+name)
+			checkFailure(t, child, test.want...)
 		})
 	}
 }
 
-// checkFailure runs a test that has to fail with a short output, and without any fault. Shrinking
-// and the timeout go by the clock. So a run is repeated if a busy machine has given it little CPU.
-func checkFailure(t *testing.T, command func() *exec.Cmd, want ...string) {
+// shrinkToTheEnd gives the same output on a busy machine, since shrinking goes by the clock.
+const shrinkToTheEnd = "-rapid.shrinktime=1h"
+
+// checkFailure runs a test that has to fail with a short output, and without any fault.
+func checkFailure(t *testing.T, child *exec.Cmd, want ...string) {
 	t.Helper()
-	const attempts = 30
-	for attempt := 1; ; attempt++ {
-		child, start := command(), time.Now()
-		output, err := child.CombinedOutput()
-		if _, hasFailed := errors.AsType[*exec.ExitError](err); !hasFailed {
-			t.Fatalf("the test does not fail (%v):\n%s", err, output)
-		}
-		t.Logf("%s", output)
-		if err = checkOutput(string(output), want); err == nil {
-			return
-		}
-		cpu := child.ProcessState.UserTime() + child.ProcessState.SystemTime()
-		if isStarved := cpu < time.Since(start)/2; !isStarved || attempt == attempts {
-			t.Fatal(err)
-		}
+	output, err := child.CombinedOutput()
+	if _, hasFailed := errors.AsType[*exec.ExitError](err); !hasFailed {
+		t.Fatalf("the test does not fail (%v):\n%s", err, output)
+	}
+	t.Logf("%s", output)
+	if err := checkOutput(string(output), want); err != nil {
+		t.Error(err)
 	}
 }
 
@@ -209,6 +194,5 @@ func TestFuzzFailure(t *testing.T) {
 		t.Fatalf("the fuzzer does not report the failure:\n%s", output)
 	}
 	name := string(saved[1])
-	repeat := func() *exec.Cmd { return run("-test.run=" + name) }
-	checkFailure(t, repeat, `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
+	checkFailure(t, run("-test.run="+name, shrinkToTheEnd), `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
 }
