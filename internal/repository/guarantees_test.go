@@ -132,7 +132,8 @@ var kindsOfPlanners = map[string]string{
 }
 
 // checkedForUsers returns the guarantees that package plantest names for a kind: in the files of
-// the kind, in its case of Strict, and in the histories.
+// the kind, in its case of Strict, and in the histories. It leaves out those that a wrapper can
+// break unnoticed.
 func checkedForUsers(t *testing.T, file string) (names []string) {
 	kind := kindsOfPlanners[file]
 	if kind == "" {
@@ -144,7 +145,7 @@ func checkedForUsers(t *testing.T, file string) (names []string) {
 	for _, call := range regexp.MustCompile(`\b(?:guarantee|named)\("(\w+)"`).FindAllStringSubmatch(source, -1) {
 		names = append(names, call[1])
 	}
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return strings.Contains(strict, `unlessWrapped(named("`+name+`"`) })
 }
 
 func hasLiteral(test *ast.FuncDecl, text string) bool {

@@ -42,7 +42,8 @@ func Strict(s Subject) Subject {
 		s.Order, midway = replicaSetOrder, drawScaleDown
 	case *appsv1.Deployment:
 		s.Order, midway = deploymentOrder, drawRollout
-		s.Order = both(s.Order, s.unlessWrapped(both(named("Order", recreateGoesOn), named("Deadline", deploymentDeadline))))
+		s.Order = both(s.Order, named("Order", s.unlessWrapped(recreateGoesOn))) // the guarantee lets a wrapper delay that
+		s.Order = both(s.Order, s.unlessWrapped(named("Deadline", deploymentDeadline)))
 	case *appsv1.DaemonSet:
 		s.Order, midway = named("UpdateOrder", daemonSetOrder), drawDaemonSetUpdate
 		s.Formulas = both(s.Formulas, named("FinishedPods", finishedDaemonPods))
