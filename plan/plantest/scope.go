@@ -31,7 +31,8 @@ type Scope struct {
 	Lagging []string
 	// Always is a rule that must hold in every state, even with stale caches. Histories check it
 	// only if they begin with Subject.Start, since a drawn snapshot may break a correct rule. It may
-	// be nil.
+	// be nil. It also sees creations that arrive late, so a number of pods can be too high for a
+	// moment.
 	Always func(Snapshot) error
 	// Sometimes are situations that [CheckStates] must reach at least once, by name. They show that
 	// the search covers the intended cases. No other check uses them: random histories may miss a
@@ -57,7 +58,8 @@ type Scope struct {
 // or Goal. [Wrap] judges the bounds by the spec that the wrapper shows. To hold the wrapper to the
 // bounds of the stored spec, set scope.Step = s.Step.
 //
-// The budget is for [CheckHistories] and [Fuzz]. It is far too large for [CheckStates].
+// The budget is for [Check] and [Fuzz]. It is far too large for [CheckStates]. That search is also
+// much smaller if your edits do nothing until the first rollout is complete.
 func WrapperScope(s Subject, wrapper func(workloads.Kind) workloads.Kind) Scope {
 	return Scope{
 		Subject: Wrap(Strict(s), wrapper),

@@ -40,6 +40,10 @@ import (
 //     a week later. Each history begins at [Epoch], and each wake-up of the wrapper costs a tick of
 //     the [Budget].
 //
+// A wrapper that shows another Now has to convert Wake and each Wait.Until to the real time. If the
+// plan also writes, no check finds a Wake in the past. A wrapper that shows an object that does not
+// exist has to correct the status, which counts that object.
+//
 // The DaemonSet of Start gets the annotation deprecated.daemonset.template.generation, as from an
 // API server. While it is there, pods count as updated until the stored template changes. So a
 // wrapper that changes the template must delete the annotation from its copy.
