@@ -2,7 +2,6 @@ package statefulset
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -111,7 +110,7 @@ func refusalsOfVolumes(undone []plan.Undone) volumeRefusals {
 	for place, u := range undone {
 		if target := u.Action.Target(); u.Refusal != nil && target.Kind == "PersistentVolume" {
 			refused.last[target.Name] = place + 1
-			if u.Refusal.Reason == metav1.StatusReasonForbidden || u.Refusal.Code == http.StatusForbidden {
+			if u.Refusal.Reason == metav1.StatusReasonForbidden || u.Refusal.Code == 403 {
 				refused.forbidden[target.Name] = true
 			}
 		}
