@@ -44,4 +44,7 @@
 //
 // The zero [Policy] does what the CronJob controller of Kubernetes 1.37 does with its default
 // feature gates. The file internal/conformance/DEVIATIONS.md lists the differences.
+//
+// After an edit of the schedule, R may lie in the past. A host plans after each change, so that run
+// starts at once. Kubernetes starts it only at its next sync. Set startingDeadlineSeconds to skip it.
 package cronjob
