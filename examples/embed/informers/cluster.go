@@ -77,7 +77,10 @@ type server struct {
 
 // about returns a server that records its events about a workload.
 func (s server) about(ref plan.Ref) server {
-	s.workload = &corev1.ObjectReference{APIVersion: ref.APIVersion, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, UID: ref.UID}
+	s.workload = &corev1.ObjectReference{
+		APIVersion: ref.APIVersion, Kind: ref.Kind,
+		Namespace: ref.Namespace, Name: ref.Name, UID: ref.UID,
+	}
 	return s
 }
 

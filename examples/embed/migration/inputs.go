@@ -87,7 +87,8 @@ func (r inputReconciler) migrate(ctx context.Context, app *App) (waiting string,
 		withPods := client.PropagationPolicy(metav1.DeletePropagationBackground)
 		return starting, r.client.Delete(ctx, job, withPods, client.Preconditions{UID: &job.UID})
 	case hasCondition(job, batchv1.JobFailed):
-		return fmt.Sprintf("the migration to %s has failed: change the image, or delete the Job %s to retry", app.Spec.Image, job.Name), nil
+		return fmt.Sprintf("the migration to %s has failed: change the image, or delete the Job %s to retry",
+			app.Spec.Image, job.Name), nil
 	}
 	app.Status.Inputs.MigratedImage = app.Spec.Image
 	return "", nil
