@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -94,7 +95,8 @@ func TestWhatIsMissing(t *testing.T) {
 	if err := c.Get(t.Context(), client.ObjectKey{Name: "kubeplan-controllers"}, role); err != nil {
 		t.Fatal(err)
 	}
-	role.Rules[1].Verbs = []string{"get", "list", "watch", "patch", "delete"}
+	forPods := slices.IndexFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return slices.Contains(rule.Resources, "pods") })
+	role.Rules[forPods].Verbs = []string{"get", "list", "watch", "patch", "delete"}
 	if err := c.Update(t.Context(), role); err != nil {
 		t.Fatal(err)
 	}
