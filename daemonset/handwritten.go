@@ -17,7 +17,7 @@ func reportHandwritten(ds daemonSet, found observedObjects, history revisionHist
 		handwritten.Revisions(ds.owner, observed.Revisions),
 		handwritten.Unnamed(ds.owner, observed.Nodes),
 		handwritten.Report(ds.owner, observed.Pods, func(pod *corev1.Pod) string {
-			if handwritten.IsUnstored(pod) && ds.owner.Controls(pod) && nodematch.TargetNode(pod) == "" {
+			if nodematch.TargetNode(pod) == "" && handwritten.IsUnstored(pod) && ds.owner.Controls(pod) {
 				return "is ignored, because neither spec.nodeName nor spec.affinity names its node: set spec.nodeName"
 			}
 			return ""
