@@ -94,7 +94,7 @@ func TestJobHistoryMutant(t *testing.T) {
 		return a
 	}))
 	rule := plantest.Histories(plantest.Scope{Subject: careless, Budget: plantest.Budget{Edits: 20, Lags: 20, Ticks: 20}})
-	if !plannertest.Finds(rule, 5000) {
+	if !plannertest.Catches(t, rule, 5000) {
 		t.Error("nothing is found")
 	}
 }

@@ -32,7 +32,7 @@ const (
 // value that does not occur. The seeds are fixed.
 func CheckEdges(t *testing.T, subject plantest.Subject, edges Edges) {
 	t.Helper()
-	const snapshots = 1_000 // a third of what a World draws
+	const snapshots = 1_000 // a third of what a World draws at its full size
 	missing := maps.Clone(edges)
 	for seed := 0; seed < snapshots && len(missing) > 0; seed++ {
 		drawn := valuesOf(t, rapid.Custom(subject.Draw).Example(seed))

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/plannertest/violation"
@@ -33,7 +32,7 @@ func CheckMutants(t *testing.T, subject plantest.Subject, mutants []RuleMutant) 
 	for _, m := range mutants {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
-			if !Finds(ruleNamed(Mutated(subject, m.Bug), m.Rule), 20_000) {
+			if !Catches(t, ruleNamed(Mutated(subject, m.Bug), m.Rule), 20_000) {
 				t.Errorf("the rule %q finds nothing", m.Rule)
 			}
 		})
@@ -57,16 +56,18 @@ func Mutated(subject plantest.Subject, bug Bug) plantest.Subject {
 // Finds reports whether a rule fails on one of the first snapshots. It does not look for the
 // smallest one, which takes long.
 func Finds(rule plantest.Rule, snapshots int) bool {
-	return finds(rule.Check, snapshots, func(err error) bool { return err != nil })
-}
-
-func finds(property func(*rapid.T), cases int, matches func(error) bool) bool {
-	for seed := range cases {
-		if matches(violation.Catch(property).Example(seed)) {
+	for seed := range snapshots {
+		if violation.Catch(rule.Check).Example(seed) != nil {
 			return true
 		}
 	}
 	return false
+}
+
+// Catches is [Finds] for a rule that has to fail. It uses the saved seeds of [FindsSeed].
+func Catches(t *testing.T, rule plantest.Rule, snapshots int) bool {
+	t.Helper()
+	return FindsSeed(t, snapshots, func(seed int) bool { return violation.Catch(rule.Check).Example(seed) != nil })
 }
 
 // Spoil makes a mutant that changes the plan.

@@ -11,6 +11,12 @@
 //	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
 //	go test ./rollout -run 'States$' -states 300000                   # all states
 //
+// The defaults of -rapid.checks and -states depend on the switch of package testsize. Without it, the
+// search for a mutant begins with a saved seed. If such tests become slow after you have changed a
+// generator or added a mutant, save the seeds again:
+//
+//	go test ./rollout -run 'Guarantee|Mutant' -save-seeds
+//
 // # Add a guarantee
 //
 // Write the bound in plan/plantest/KIND_guarantees.go, and name its error with guarantee("Name",
@@ -42,13 +48,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 )
 
 // Main makes the normal run the same every time. -rapid.seed=0 draws another seed.
 func Main(m *testing.M) {
-	for name, value := range map[string]string{"rapid.seed": "1", "rapid.nofailfile": "true"} {
+	defaults := map[string]string{"rapid.seed": "1", "rapid.nofailfile": "true"}
+	hasOwnChecks := os.Getenv("RAPID_CHECKS") != ""
+	flag.Visit(func(set *flag.Flag) { hasOwnChecks = hasOwnChecks || set.Name == "rapid.checks" }) // by the TestMain
+	if !testsize.IsFull() && !hasOwnChecks {
+		defaults["rapid.checks"] = "15" // instead of 100
+	}
+	for name, value := range defaults {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}

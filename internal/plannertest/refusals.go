@@ -30,9 +30,10 @@ func Refusals(subjects ...plantest.Subject) *Runner[Bug] {
 			}
 			return failures
 		},
-		catches: func(_ *testing.T, bug Bug, guarantee string) bool {
+		catches: func(t *testing.T, bug Bug, guarantee string) bool {
 			return !slices.ContainsFunc(subjects, func(subject plantest.Subject) bool {
-				return !finds(refusalsExpire(Mutated(subject, bug)), 5_000, breaking(guarantee))
+				failures := violation.Catch(refusalsExpire(Mutated(subject, bug)))
+				return !FindsSeed(t, 5_000, func(seed int) bool { return violation.Breaks(failures.Example(seed), guarantee) })
 			})
 		},
 	}

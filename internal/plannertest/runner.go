@@ -124,12 +124,7 @@ func Histories[B any](count int, play func(t *testing.T, seed uint64, bug B) Vio
 			return failures
 		},
 		catches: func(t *testing.T, bug B, guarantee string) bool {
-			for seed := range uint64(triesForMutant) {
-				if play(t, seed, bug).Has(guarantee) {
-					return true
-				}
-			}
-			return false
+			return FindsSeed(t, triesForMutant, func(seed int) bool { return play(t, uint64(seed), bug).Has(guarantee) })
 		},
 	}
 }

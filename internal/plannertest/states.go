@@ -9,12 +9,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-var limit = flag.Int("states", 2_000, "visit so many states of each cluster, the nearest first")
+var limit = flag.Int("states", testsize.Of(300, 2_000), "visit so many states of each cluster, the nearest first")
 
 // enough is after how many states a search has found a bug or a missing policy.
 const enough = 30_000

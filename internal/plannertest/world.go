@@ -72,9 +72,9 @@ type withoutLog struct{ *testing.T }
 func (withoutLog) Log(...any)          {}
 func (withoutLog) Logf(string, ...any) {}
 
-func (w world) catches(_ *testing.T, bug Bug, guarantee string) bool {
+func (w world) catches(t *testing.T, bug Bug, guarantee string) bool {
 	const snapshots, snapshotsPerHistory = 5_000, 20
-	for seed := range snapshots {
+	return FindsSeed(t, snapshots, func(seed int) bool {
 		for _, scope := range w {
 			scope.Subject = Mutated(scope.Subject, bug)
 			rules := rulesOfPlans(scope.Subject)
@@ -87,8 +87,8 @@ func (w world) catches(_ *testing.T, bug Bug, guarantee string) bool {
 				}
 			}
 		}
-	}
-	return false
+		return false
+	})
 }
 
 // manyPlans checks the order and the bounds on many more snapshots than the other rules get. A

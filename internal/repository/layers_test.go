@@ -16,7 +16,7 @@ var planners = []string{"replicaset", "rollout", "daemonset", "statefulset", "jo
 // layers lists the folders from the bottom up. A package imports only packages of its own layer and
 // of lower ones. A name that ends in "/" includes all folders below it. The first match counts.
 var layers = [][]string{
-	{"plan", "internal/generic", "internal/text", "internal/recordings", "internal/shelltest"},
+	{"plan", "internal/generic", "internal/text", "internal/recordings", "internal/shelltest", "internal/testsize"},
 	{"internal/planner/"},
 	planners,
 	{"internal/kube/", "internal/objects", "internal/reasons"},
@@ -51,6 +51,17 @@ func TestImportsPointDown(t *testing.T) {
 			if slices.Contains(planners, folder) && slices.Contains(planners, imported) {
 				t.Errorf("%s imports another planner, %s", file, imported)
 			}
+		}
+	}
+}
+
+// The checks that users run must not depend on the size of this project's tests.
+func TestOnlyTestsHaveTwoSizes(t *testing.T) {
+	t.Chdir(root)
+	for file, imports := range importsOfFiles(t) {
+		hasTwoSizes := slices.Contains(imports, "internal/testsize") || slices.Contains(imports, "internal/plannertest")
+		if hasTwoSizes && path.Dir(file) != "internal/plannertest" {
+			t.Errorf("%s is no test, and depends on internal/testsize", file)
 		}
 	}
 }

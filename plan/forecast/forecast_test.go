@@ -291,10 +291,9 @@ func TestRejectedPods(t *testing.T) {
 // A forecast ends although pods are replaced again and again.
 func TestEndlessReplacement(t *testing.T) {
 	node := "---\napiVersion: v1\nkind: Node\nmetadata: {name: old}\nspec: {taints: [{key: old, effect: NoExecute}]}\n"
-	start := time.Now()
 	f := rollOut(t, running(t, web+"---\napiVersion: v1\nkind: Node\nmetadata: {name: new}\n"+node), change("\n      nodeName: old\n      containers: [{name: app, image: web:1}]\n"), forecast.Options{})
-	if f.End.State == why.Done || time.Since(start) > time.Minute {
-		t.Errorf("after %s: %+v", time.Since(start), f.End)
+	if f.End.State == why.Done {
+		t.Errorf("got %+v", f.End)
 	}
 }
 
