@@ -34,14 +34,8 @@ func isNil(workload plan.Object) bool { return workload == nil || reflect.ValueO
 // states of a history share their objects. So a change of an original would rewrite the past, and
 // the counterexample would be a history that cannot happen.
 func planWithCopies(kind workloads.Kind, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-	given, givenWorkload, givenLists := observed, generic.DeepCopy(workload), map[string][]plan.Object{}
-	given.Undone = slices.Clone(observed.Undone)
-	given.List = func(kind string) []plan.Object {
-		if _, isCopied := givenLists[kind]; !isCopied {
-			givenLists[kind] = deepCopies(observed.List(kind))
-		}
-		return givenLists[kind]
-	}
+	givenWorkload := generic.DeepCopy(workload)
+	given, givenLists := withCopies(observed)
 	before := encodeRemembered(given)
 
 	result, err := kind.Plan(givenWorkload, given)
@@ -59,6 +53,19 @@ func planWithCopies(kind workloads.Kind, workload plan.Object, observed workload
 		return workloads.Result{}, fmt.Errorf("%w: %s", errChangedInput, change)
 	}
 	return result, err
+}
+
+// withCopies returns an Observed that lists copies, and the lists that it has returned so far.
+func withCopies(observed workloads.Observed) (given workloads.Observed, givenLists map[string][]plan.Object) {
+	given, givenLists = observed, map[string][]plan.Object{}
+	given.Undone = slices.Clone(observed.Undone)
+	given.List = func(kind string) []plan.Object {
+		if _, isCopied := givenLists[kind]; !isCopied {
+			givenLists[kind] = deepCopies(observed.List(kind))
+		}
+		return givenLists[kind]
+	}
+	return given, givenLists
 }
 
 // encodeRemembered shows a change of Undone or Memory. The objects of actions are encoded as
@@ -108,7 +115,7 @@ func findChange(originals, copies []plan.Object) string {
 		if copies[i] == nil || copies[i].GetName() != original.GetName() {
 			return fmt.Sprintf("call slices.Clone before you filter or sort the list of %ss", plan.KindOf(original).Kind)
 		}
-		if !reflect.DeepEqual(original, copies[i]) {
+		if !isIdentical(original, copies[i]) {
 			return fmt.Sprintf("call DeepCopy on an object before you change it, and slices.Clone on its list. The change in memory was: %s",
 				plan.Update{Before: original, After: copies[i]})
 		}

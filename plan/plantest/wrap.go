@@ -10,7 +10,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -123,7 +122,7 @@ func onObserved(workload plan.Object, observed workloads.Observed, before, after
 // patched returns obj with the change from before to after. It returns after for a type that has no
 // strategic merge patch.
 func patched(obj, before, after plan.Object) plan.Object {
-	if equality.Semantic.DeepEqual(obj, before) {
+	if isEquivalent(obj, before) {
 		return after
 	}
 	result := reflect.New(reflect.TypeOf(after).Elem()).Interface().(plan.Object)
