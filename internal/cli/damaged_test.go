@@ -14,13 +14,14 @@ import (
 	"testing"
 
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 )
 
 // FuzzDamagedDump edits a dump as people and redactors do: it cuts out fields, and gives others
 // values that no API server stores. Each command must give an answer or an error. No control
 // character reaches the output, and each picture is XML.
 func FuzzDamagedDump(f *testing.F) {
-	for seed := range uint64(120) {
+	for seed := range testsize.Of[uint64](15, 120) {
 		f.Add(seed)
 	}
 	text, err := os.ReadFile("testdata/dumps/troubled.yaml")

@@ -10,21 +10,23 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/why"
 )
 
-// A drain of 10 of 100 nodes takes seconds.
+// A drain of a tenth of the nodes takes seconds.
 func TestLargeDrain(t *testing.T) {
+	size := testsize.Of(20, 100)
 	var objects []plan.Object
-	for i := range 100 {
+	for i := range size {
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("node%d", i)}}
 		node.Status.Allocatable = corev1.ResourceList{"cpu": resource.MustParse("8"), "memory": resource.MustParse("32Gi"), "pods": resource.MustParse("110")}
 		objects = append(objects, node)
 	}
-	for i := range 100 {
+	for i := range size {
 		manifest := strings.NewReplacer("web", fmt.Sprintf("web%d", i), "replicas: 3", "replicas: 20", "{name: web}", fmt.Sprintf("{name: web%d, namespace: team%d}", i, i%10)).Replace(web)
 		manifest += fmt.Sprintf("---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: web%d, namespace: team%d}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: web%d}}}\n", i, i%10, i)
 		objects = append(objects, decode(t, manifest)...)
@@ -34,12 +36,12 @@ func TestLargeDrain(t *testing.T) {
 		t.Fatal(err)
 	}
 	var nodes []string
-	for i := range 10 {
+	for i := range size / 10 {
 		nodes = append(nodes, fmt.Sprintf("node%d", i))
 	}
 	start := time.Now()
 	drain, err := forecast.Drain(cluster, nodes, forecast.Options{})
-	if err != nil || !drain.IsDone() || len(drain.Leaving) < 100 {
+	if err != nil || !drain.IsDone() || len(drain.Leaving) < size {
 		t.Fatalf("%v\n%s", err, drain)
 	}
 	t.Logf("%d of %d pods leave: forecast in %s", len(drain.Leaving), len(cluster.List("Pod", "")), time.Since(start))

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -24,7 +25,7 @@ func TestMain(m *testing.M) { plannertest.Main(m) }
 func TestNothingIsFoundInHealthyPlanners(t *testing.T) {
 	for name, subject := range plannertest.Subjects {
 		for _, rule := range plantest.Rules(subject) {
-			if plannertest.Finds(rule, 30) {
+			if plannertest.Finds(rule, testsize.Of(5, 30)) {
 				t.Errorf("%s: the rule %q fails", name, rule.Name)
 			}
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/simtest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
@@ -36,7 +37,7 @@ func TestConverges(t *testing.T) {
 		{"everything", sim.Chaos{0.1, 0.1, 0.1, 0.1, 3 * time.Second}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			for seed := range uint64(20) {
+			for seed := range testsize.Of[uint64](4, 20) {
 				c := sim.New(sim.Options{Nodes: 3, Seed: seed})
 				if err := converge(c, test.chaos, workloads.ReplicaSet(replicaset.Policy{})); err != nil {
 					t.Fatalf("seed %d: %v\n%s", seed, err, simtest.Tail(c, 1000))
