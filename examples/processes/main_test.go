@@ -51,7 +51,7 @@ func started(t *testing.T, workload plan.Object) *machine {
 func await(t *testing.T, m *machine, what string, isMet func() bool) {
 	t.Helper()
 	for start, met := time.Now(), false; !met; time.Sleep(10 * time.Millisecond) {
-		if m.change(func() { met = isMet() }); time.Since(start) > time.Minute {
+		if m.change(func() { met = isMet() }); time.Since(start) > timeout {
 			t.Fatalf("no end of waiting for %s", what)
 		}
 	}
@@ -144,7 +144,7 @@ func TestKilledProcess(t *testing.T) {
 // Only the timer can start the Job: nothing else happens meanwhile.
 func TestCronJob(t *testing.T) {
 	m := started(t, report("@every 2s"))
-	for start := time.Now(); time.Since(start) < time.Minute; time.Sleep(50 * time.Millisecond) {
+	for start := time.Now(); time.Since(start) < timeout; time.Sleep(50 * time.Millisecond) {
 		m.mu.Lock()
 		succeeded := m.host.Store.List("CronJob", "")[0].(*batchv1.CronJob).Status.LastSuccessfulTime
 		m.mu.Unlock()

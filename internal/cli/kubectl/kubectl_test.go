@@ -65,7 +65,9 @@ func TestReadNames(t *testing.T) {
 
 // A kubectl that hangs is killed at the deadline, also if its child keeps the output open.
 func TestStopAt(t *testing.T) {
-	shelltest.Kubectl(t, "[ $1 = quick ] && echo done && exit\nsleep 5\necho late\n")
+	shelltest.Kubectl(t, `[ $1 = quick ] && echo done && exit
+		(while [ -e "$0" ]; do sleep 1; done) # until the test ends, and removes this script
+		echo late`)
 	runner := &Runner{Terminal: io.Discard}
 	runner.StopAt(time.Now().Add(100 * time.Millisecond))
 	if output, err := runner.Run([]byte{}, "get"); err == nil || !strings.Contains(err.Error(), "not answered in time") {
