@@ -10,6 +10,7 @@ import (
 	_ "time/tzdata" // the tests mean the same zones wherever they run
 
 	"github.com/kubeplan/kubeplan/cronjob"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 )
 
 // slow is a schedule as a list of the values of each field, and the text that means the same.
@@ -118,7 +119,7 @@ func TestScheduleAgainstEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, name := range []string{"UTC", "Asia/Kolkata", "Europe/Berlin", "America/New_York", "Africa/Cairo", "Asia/Beirut", "Asia/Tehran", "America/Havana", "Australia/Lord_Howe"} {
 		zone := load(t, name)
-		for i := range 8 {
+		for i := range testsize.Of(2, 8) {
 			s := randomSchedule(r)
 			parsed, err := cronjob.ParseSchedule(s.text)
 			if err != nil {

@@ -93,20 +93,24 @@ func searchFleet(t *testing.T, steer steerFunc, until string) plannertest.Violat
 	if plannertest.StateLimit() < 300_000 {
 		a = a[:2]
 	}
-	for i := range a {
-		for j := i; j < len(b) && !w.broken.Has(until); j++ {
-			for k := j; k < len(c); k++ {
-				w.machines = []*machine{a[i], b[j], c[k]}
-				w.log = []string{a[i].node.Name, b[j].node.Name, c[k].node.Name}
-				for _, w.MaxUnavailable = range []intstr.IntOrString{intstr.FromInt32(1), intstr.FromInt32(2)} {
-					for _, w.IgnoreDownNodes = range []bool{false, true} {
-						w.decide()
-						states++
-					}
+	// A pair has the states of the first two nodes. Its number serves as the seed of a mutant.
+	plannertest.FindsSeed(t, len(a)*len(b), func(pair int) bool {
+		i, j := pair/len(b), pair%len(b)
+		if j < i {
+			return false // another pair has the same states
+		}
+		for k := j; k < len(c); k++ {
+			w.machines = []*machine{a[i], b[j], c[k]}
+			w.log = []string{a[i].node.Name, b[j].node.Name, c[k].node.Name}
+			for _, w.MaxUnavailable = range []intstr.IntOrString{intstr.FromInt32(1), intstr.FromInt32(2)} {
+				for _, w.IgnoreDownNodes = range []bool{false, true} {
+					w.decide()
+					states++
 				}
 			}
 		}
-	}
+		return w.broken.Has(until)
+	})
 	t.Logf("%d states", states)
 	return w.broken
 }

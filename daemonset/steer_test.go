@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/internal/plannertest/steertest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -187,10 +188,11 @@ func TestSteerAsksWhenNoStepIsMade(t *testing.T) {
 
 // The times are simulated. The nodes join one by one, so the pods are in all phases of their loops.
 func TestSteerRepairTime(t *testing.T) {
+	nodes := testsize.Of(20, 100)
 	repair := func(steer steerFunc, namesBackOffAtOnce bool) time.Duration {
 		idle := func(daemonset.Fleet) (_ plan.Result, _ error) { return }
 		w := newFleetWorld(0, steertest.Crashes, idle)
-		for range 100 {
+		for range nodes {
 			w.join()
 			w.runFor(3 * time.Second)
 		}
@@ -201,13 +203,13 @@ func TestSteerRepairTime(t *testing.T) {
 		w.steer, w.MaxUnavailable = steer, intstr.FromInt32(2)
 		w.release(fixedRelease)
 		start := w.Now
-		if !w.runUntil(time.Hour, func() bool { return w.count(w.isDone) == 100 }) {
+		if !w.runUntil(time.Hour, func() bool { return w.count(w.isDone) == nodes }) {
 			t.Fatalf("the pods are not repaired: %v", w.plan.Actions)
 		}
 		return w.Now.Sub(start)
 	}
 	rolled, steered := repair(rollingUpdate, true), repair(daemonset.Steer, true)
-	t.Logf("RollingUpdate repairs 100 pods in %v, and steering in %v", rolled, steered)
+	t.Logf("RollingUpdate repairs %d pods in %v, and steering in %v", nodes, rolled, steered)
 	if steered > 3*rolled {
 		t.Error("steering takes more than three times as long")
 	}

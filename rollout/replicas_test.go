@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -282,7 +283,7 @@ func TestRecreate(t *testing.T) {
 // There are never more than D + S pods, though the ReplicaSets do their part late, and the last
 // image wins.
 func TestEditsInTheMiddleOfARollout(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range testsize.Of[uint64](1, 3) {
 		chance := rand.New(rand.NewPCG(seed, 0))
 		c := sim.New(sim.Options{Nodes: 3, Seed: seed})
 		c.AddHost(workloads.Deployment(rollout.Policy{}))

@@ -101,6 +101,7 @@ func TestPoliciesChangeStates(t *testing.T) { plannertest.CheckPolicies(t, scope
 func TestStatesFindMutants(t *testing.T) {
 	plannertest.CheckBrokenScopes(t, []plannertest.BrokenScope{
 		{Name: "a planner that shrinks old ReplicaSets as Kubernetes does",
+			IsSlow: true,
 			Scope:  plannertest.ScopeOf(scopes, "Deployment edited twice"),
 			Mutate: plannertest.Plans(shrinkAsKubernetes)},
 		{Name: "a planner that gives up after a refusal",
@@ -110,6 +111,7 @@ func TestStatesFindMutants(t *testing.T) {
 			Scope:  besideOldOrphan,
 			Mutate: func(s *plantest.Scope) { s.Subject = plannertest.Mutated(s.Subject, ignoresRefusedOrphans) }},
 		{Name: "a planner that does not make room on full nodes",
+			IsSlow: true,
 			Scope:  onFullNodes,
 			Mutate: func(s *plantest.Scope) { s.Policy = nil }},
 		{Name: "a planner that does not replace pods before they are evicted",

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 )
 
 const (
@@ -49,12 +50,16 @@ var steeredScopes = []steeredScope{
 }
 
 // TestSteerStates visits all states of each scope. With -states 30000 or more, it allows more
-// faults.
+// faults. A quick run takes a sample of the scopes, unless it has -states 2000 or more.
 func TestSteerStates(t *testing.T) { steeringStates.CheckAll(t) }
 
 func searchAllScopes(t *testing.T, bug steerBug, until string) plannertest.Violations {
 	found := plannertest.Violations{}
-	for _, scope := range steeredScopes {
+	scopes := steeredScopes
+	if hasMutant := until != ""; !hasMutant && plannertest.StateLimit() < 2_000 {
+		scopes = testsize.Sample(scopes, 3)
+	}
+	for _, scope := range scopes {
 		faults := scope.depth
 		if plannertest.StateLimit() >= 30_000 {
 			faults = scope.deep

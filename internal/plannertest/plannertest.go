@@ -59,7 +59,7 @@ func Main(m *testing.M) {
 	hasOwnChecks := os.Getenv("RAPID_CHECKS") != ""
 	flag.Visit(func(set *flag.Flag) { hasOwnChecks = hasOwnChecks || set.Name == "rapid.checks" }) // by the TestMain
 	if !testsize.IsFull() && !hasOwnChecks {
-		defaults["rapid.checks"] = "15" // instead of 100
+		defaults["rapid.checks"] = "10" // instead of 100
 	}
 	for name, value := range defaults {
 		if err := flag.Set(name, value); err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-var limit = flag.Int("states", testsize.Of(300, 2_000), "visit so many states of each cluster, the nearest first")
+var limit = flag.Int("states", testsize.Of(200, 2_000), "visit so many states of each cluster, the nearest first")
 
 // enough is after how many states a search has found a bug or a missing policy.
 const enough = 30_000
@@ -102,6 +102,7 @@ type BrokenScope struct {
 	Name   string
 	Scope  plantest.Scope
 	Mutate func(*plantest.Scope)
+	IsSlow bool // the bug lies so deep that a quick run skips the search
 }
 
 // CheckBrokenScopes fails if the model checker does not find a bug.
@@ -109,6 +110,9 @@ func CheckBrokenScopes(t *testing.T, tests []BrokenScope) {
 	for _, test := range tests {
 		t.Run(test.Name, func(t *testing.T) {
 			t.Parallel()
+			if test.IsSlow {
+				testsize.SkipIfQuick(t)
+			}
 			test.Mutate(&test.Scope)
 			report, found := plantest.Explore(test.Scope, 1_000_000)
 			if found == nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan/forecast"
 )
 
@@ -24,6 +25,7 @@ func agentOn(t testing.TB, nodes, cpusOfFirst int, spec string) *forecast.Report
 
 // An extrapolated rollout goes on as the rollouts on a few nodes do, which are played in full.
 func TestLargeDaemonSet(t *testing.T) {
+	testsize.SkipIfQuick(t) // a smaller rollout is not extrapolated
 	const many = 510
 	for _, spec := range []string{"", "minReadySeconds: 30, updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}},"} {
 		five, six, report := agentOn(t, 5, 4, spec).Forecasts[0], agentOn(t, 6, 4, spec).Forecasts[0], agentOn(t, many, 4, spec)

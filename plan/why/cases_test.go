@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
@@ -61,6 +62,9 @@ func caseFiles(t *testing.T) []string {
 	}
 	return files
 }
+
+// casesToVary returns the files for a test that asks about variants of each case.
+func casesToVary(t *testing.T) []string { return testsize.Sample(caseFiles(t), 6) }
 
 // caseFile returns the file of a case, in whichever folder it is.
 func caseFile(t *testing.T, name string) string {

@@ -46,7 +46,7 @@ var thinReasons = []Reason{
 
 // TestAnswersAsAClass holds all cases against the rules for an answer, also in each variant.
 func TestAnswersAsAClass(t *testing.T) {
-	for _, file := range caseFiles(t) {
+	for _, file := range casesToVary(t) {
 		data := read(t, file)
 		want := readExpectation(t, data)
 		items, err := manifest.Items(manifest.Input{Data: []byte(data)})

@@ -374,7 +374,7 @@ func TestEvidence(t *testing.T) {
 // With a harmless log, it keeps each of its sentences.
 func TestLogOnlyAdds(t *testing.T) {
 	const harmless, complaint = "Started in 41 seconds", "error: the schema is too old"
-	for _, file := range caseFiles(t) {
+	for _, file := range casesToVary(t) {
 		cluster := readCluster(t, file)
 		asked := find(t, cluster, readExpectation(t, read(t, file)).why)
 		without := explain(Options{}.inquiry(cluster), asked)

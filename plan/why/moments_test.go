@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
@@ -77,7 +78,7 @@ func (f failure) check(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const step = 11 * time.Second // shorter than a run, and out of step with the back-offs
+	step := testsize.Of(23*time.Second, 11*time.Second) // shorter than a run, and out of step with the back-offs
 	lasts, hasFailed := cmp.Or(f.lasts, 12*time.Minute), false
 	for elapsed := step; elapsed < 2*lasts; elapsed += step {
 		w.Advance(step)

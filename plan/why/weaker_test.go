@@ -33,7 +33,7 @@ func TestLessInput(t *testing.T) {
 		"half of the pods": func(i int, kind string) bool { return kind != "Pod" || i%2 == 0 },
 		"the other half":   func(i int, kind string) bool { return kind != "Pod" || i%2 == 1 },
 	}
-	for _, file := range caseFiles(t) {
+	for _, file := range casesToVary(t) {
 		data := read(t, file)
 		want := readExpectation(t, data)
 		items, err := manifest.Items(manifest.Input{Data: []byte(data)})
@@ -75,7 +75,7 @@ func TestLessInput(t *testing.T) {
 func TestLongNames(t *testing.T) {
 	const gke, eks = "gke-prod-eu-default-pool-4399eaa3-os4v", "ip-10-102-60-11.eu-central-1.compute.internal"
 	longer := strings.NewReplacer("node-1", gke, "node-a", eks)
-	for _, file := range caseFiles(t) {
+	for _, file := range casesToVary(t) {
 		data := longer.Replace(read(t, file))
 		want := readExpectation(t, data)
 		if first := append(want.first, "")[0]; strings.Contains(first, "gke-") || strings.Contains(first, "ip-10-") {
@@ -113,7 +113,7 @@ var olderWords = strings.NewReplacer(
 // state of a container why an image cannot be pulled.
 func TestOlderKubernetes(t *testing.T) {
 	backOff := regexp.MustCompile(`(Back-off pulling image "[^"]+"): ErrImagePull: .*`)
-	for _, file := range caseFiles(t) {
+	for _, file := range casesToVary(t) {
 		data := read(t, file)
 		want := readExpectation(t, data)
 		items, err := manifest.Items(manifest.Input{Data: []byte(data)})
