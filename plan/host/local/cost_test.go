@@ -71,10 +71,11 @@ func TestSettleIsLinear(t *testing.T) {
 			m.Store = c.start(t, count).Store
 			return allocated(func() { m.Settle(noon) }), allocated(func() { m.Settle(noon) })
 		}
-		few, _ := measure(15)
-		many, idle := measure(150)
-		if many > 11*few {
-			t.Errorf("15 %s allocate %d bytes, and 150 allocate %d", c.name, few, many)
+		// Maps and slices grow by doubling, so they are equally full at these two sizes.
+		few, _ := measure(20)
+		many, idle := measure(160)
+		if many/160 > few/20*11/10 {
+			t.Errorf("20 %s allocate %d bytes, and 160 allocate %d", c.name, few, many)
 		}
 		if !c.isWrapped && idle > many/10 {
 			t.Errorf("%s allocate %d bytes at rest, and %d in a new host", c.name, idle, many)
