@@ -74,6 +74,8 @@ func TestRestoreRefusesDamagedFiles(t *testing.T) {
 		{file: list("9223372036854775807"), want: "metadata.resourceVersion"},
 		{file: list("5", "null"), want: "items[0]: kind"},
 		{file: list("5", whole, whole), want: `items[1], "Node a": the file has this object twice`},
+		{file: list("5", whole, strings.Replace(whole, "Node", "Pod", 1)), want: "items[0] has the same metadata.uid"},
+		{file: list("5", strings.Replace(whole, `"name":"a",`, "", 1)), want: "metadata.name"},
 		{file: list("4", whole), want: "from version 5, but metadata.resourceVersion of the List is 4"},
 		{file: list("5", node(`"uid":"00000000-0000-4000-8000-000000000009","resourceVersion":"5"`)), want: "from version 9"},
 		{file: list("5", node(`"resourceVersion":"5"`)), want: "metadata.uid"},

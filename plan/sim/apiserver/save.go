@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -40,8 +41,8 @@ func (s Server) MarshalJSON() ([]byte, error) {
 // the UIDs, names and resourceVersions that the saved Server would have chosen. After an error, the
 // Server is unchanged.
 //
-// The objects get the Go types of [plan.Decode], so a custom resource is unstructured. To give it
-// your own type again, convert it and pass it to [Server.Load].
+// The objects get the Go types of [plan.Decode], so a custom resource or a PodDisruptionBudget is
+// unstructured. To give it its type again, convert it and pass it to [Server.Load].
 func (s *Server) UnmarshalJSON(data []byte) error {
 	restored, err := restore(data)
 	if err != nil {
@@ -61,6 +62,7 @@ func restore(data []byte) (Server, error) {
 		return Server{}, err
 	}
 	var s Server
+	places := map[types.UID]int{}
 	for i, item := range saved.Items {
 		obj, err := plan.Decode(item)
 		if err != nil {
@@ -69,6 +71,10 @@ func restore(data []byte) (Server, error) {
 		if err := s.restoreObject(obj, version); err != nil {
 			return Server{}, fmt.Errorf("items[%d], %q: %w", i, plan.RefTo(obj), err)
 		}
+		if first, isTaken := places[obj.GetUID()]; isTaken {
+			return Server{}, fmt.Errorf("items[%d], %q: items[%d] has the same metadata.uid: use an unchanged file", i, plan.RefTo(obj), first)
+		}
+		places[obj.GetUID()] = i
 	}
 	s.writes = version - 1
 	return s, nil
@@ -108,6 +114,8 @@ func (s *Server) restoreObject(obj plan.Object, version int64) error {
 	kind := plan.KindOf(obj)
 	obj.SetNamespace(namespaceFor(kind, obj.GetNamespace()))
 	switch needed := max(own, numberOf(obj.GetUID())); {
+	case obj.GetName() == "":
+		return errors.New("metadata.name: Required value")
 	case obj.GetUID() == "":
 		return errors.New("metadata.uid: Required value")
 	case needed > version:
