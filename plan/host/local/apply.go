@@ -2,6 +2,7 @@ package local
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"time"
@@ -9,8 +10,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/json"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // Apply creates an object, or replaces the stored object of the same name. The status stays as it
@@ -32,74 +34,106 @@ import (
 // cordon or workloads.Restart, and it creates a Job again that its TTL has removed. To remove an
 // assigned field, edit a copy of the stored object.
 func (h *Host) Apply(now time.Time, obj plan.Object) error {
-	_, err := h.Store.Update(h.withAssigned(obj))
-	if apierrors.IsNotFound(err) {
+	stored, err := h.Store.Get(plan.RefTo(obj))
+	if err != nil {
 		_, err = h.Store.Create(now, obj)
+		return err
 	}
+	if obj.GetResourceVersion() != "" {
+		h.index.touch(stored) // the caller may have edited a shallow copy, and so the stored object
+	} else if manifest, ok := copyAs(obj, stored); ok { // otherwise the store says what is wrong
+		h.keepMetadata(manifest, stored)
+		if err := keepSpec(manifest, stored); err != nil {
+			return err
+		}
+		obj = manifest
+	}
+	_, err = h.Store.Update(obj)
 	return err
 }
 
-// withAssigned adds to a manifest what the stored object was given.
-func (h *Host) withAssigned(manifest plan.Object) plan.Object {
-	stored, err := h.Store.Get(plan.RefTo(manifest))
-	if err != nil || manifest.GetResourceVersion() != "" {
-		return manifest
+// copyAs returns a copy of a manifest with the Go type of the stored object.
+func copyAs(manifest, stored plan.Object) (obj plan.Object, ok bool) {
+	_, isUnstructured := manifest.(*unstructured.Unstructured) // its DeepCopy panics for an int
+	if !isUnstructured && reflect.TypeOf(manifest) == reflect.TypeOf(stored) {
+		return generic.DeepCopy(manifest), true
 	}
-	// The copy has the Go type of the stored object, even if the manifest is unstructured.
-	obj := reflect.New(reflect.TypeOf(stored).Elem()).Interface().(plan.Object)
-	if data, err := json.Marshal(manifest); err != nil || json.Unmarshal(data, obj) != nil {
-		return manifest // the store says what is wrong
-	}
-	keepMetadata(obj, stored)
-	keepSpec(obj, stored)
-	return obj
+	obj = reflect.New(reflect.TypeOf(stored).Elem()).Interface().(plan.Object)
+	data, err := json.Marshal(manifest)
+	return obj, err == nil && json.Unmarshal(data, obj) == nil
 }
 
-// These keys and finalizers are written by the store and the planners.
+// These keys are written by the store and the planners.
 var (
 	assignedAnnotations = []string{
 		revisions.NumberAnnotation, revisions.FormerNumbersAnnotation, revisions.DesiredReplicasAnnotation,
 		revisions.MaxReplicasAnnotation, revisions.RolloutAnnotation, reservations.ByController,
 	}
-	assignedFinalizers = []string{metav1.FinalizerDeleteDependents, metav1.FinalizerOrphanDependents, batchv1.JobTrackingFinalizer}
-	assignedJobLabels  = []string{"job-name", "controller-uid", batchv1.JobNameLabel, batchv1.ControllerUidLabel}
-	assignedPodLabels  = []string{corev1.LabelTopologyZone, corev1.LabelTopologyRegion, appsv1.StatefulSetPodNameLabel, appsv1.PodIndexLabel}
+
+	assignedJobLabels = []string{"job-name", "controller-uid", batchv1.JobNameLabel, batchv1.ControllerUidLabel}
 )
 
-func keepMetadata(obj, stored plan.Object) {
-	obj.SetAnnotations(withKeys(obj.GetAnnotations(), stored.GetAnnotations(), assignedAnnotations))
+func (h *Host) keepMetadata(obj, stored plan.Object) {
+	if annotations := withKeys(obj.GetAnnotations(), stored.GetAnnotations(), assignedAnnotations); len(annotations) > 0 {
+		obj.SetAnnotations(annotations)
+	}
+	assigned := []string{batchv1.JobTrackingFinalizer}
+	if stored.GetDeletionTimestamp() != nil {
+		assigned = append(assigned, metav1.FinalizerDeleteDependents, metav1.FinalizerOrphanDependents)
+	}
 	for _, finalizer := range stored.GetFinalizers() {
-		if slices.Contains(assignedFinalizers, finalizer) && !slices.Contains(obj.GetFinalizers(), finalizer) {
+		if slices.Contains(assigned, finalizer) && !slices.Contains(obj.GetFinalizers(), finalizer) {
 			obj.SetFinalizers(append(obj.GetFinalizers(), finalizer))
 		}
 	}
-	switch stored.(type) {
-	case *corev1.Pod, *corev1.PersistentVolumeClaim, *appsv1.ReplicaSet, *appsv1.ControllerRevision: // planners adopt these
-		if controller := metav1.GetControllerOf(stored); controller != nil && metav1.GetControllerOf(obj) == nil {
-			obj.SetOwnerReferences(append(obj.GetOwnerReferences(), *controller))
-		}
+	if controller := metav1.GetControllerOf(stored); controller != nil && metav1.GetControllerOf(obj) == nil && h.mayAdopt(controller, obj) {
+		obj.SetOwnerReferences(append(obj.GetOwnerReferences(), *controller))
 	}
 }
 
+// mayAdopt reports whether a planner may have set the controller of an object. Any other controller
+// comes from an earlier manifest.
+func (h *Host) mayAdopt(controller *metav1.OwnerReference, obj plan.Object) bool {
+	name := plan.KindOf(obj).Kind
+	isItsPlanner := func(kind workloads.Kind) bool {
+		return kind.Name == controller.Kind && slices.Contains(kind.Observes, name)
+	}
+	return slices.ContainsFunc(h.kinds, isItsPlanner) || name == claimKind && controller.Kind == "Pod"
+}
+
 // keepSpec gets two objects of the same Go type.
-func keepSpec(obj, stored plan.Object) {
+func keepSpec(obj, stored plan.Object) error {
 	switch obj := obj.(type) {
 	case *batchv1.Job:
 		keepJobSpec(&obj.Spec, &stored.(*batchv1.Job).Spec)
 	case *corev1.Pod:
 		obj.Spec.NodeName = cmp.Or(obj.Spec.NodeName, stored.(*corev1.Pod).Spec.NodeName)
-		obj.Labels = withKeys(obj.Labels, stored.GetLabels(), assignedPodLabels)
+		obj.Labels = withKeys(obj.Labels, stored.GetLabels(), []string{appsv1.StatefulSetPodNameLabel, appsv1.PodIndexLabel})
+		if obj.Spec.NodeName != "" {
+			obj.Labels = withKeys(obj.Labels, stored.GetLabels(), []string{corev1.LabelTopologyZone, corev1.LabelTopologyRegion})
+		}
 	case *corev1.PersistentVolumeClaim:
 		obj.Spec.VolumeName = cmp.Or(obj.Spec.VolumeName, stored.(*corev1.PersistentVolumeClaim).Spec.VolumeName)
 	case *corev1.PersistentVolume:
-		// Without the UID, the next claim would get the data of the last one.
-		used, wanted := stored.(*corev1.PersistentVolume).Spec.ClaimRef, obj.Spec.ClaimRef
-		if used != nil && used.UID != "" && (wanted == nil || wanted.UID == "") {
-			obj.Spec.ClaimRef = used
-		}
+		return keepClaimRef(obj, stored.(*corev1.PersistentVolume).Spec.ClaimRef)
 	case *corev1.Namespace:
 		obj.Spec = stored.(*corev1.Namespace).Spec // it has only finalizers
 	}
+	return nil
+}
+
+// keepClaimRef keeps the UID of a claim, without which the next claim would get its data.
+func keepClaimRef(volume *corev1.PersistentVolume, used *corev1.ObjectReference) error {
+	wanted := volume.Spec.ClaimRef
+	if used == nil || used.UID == "" || wanted != nil && wanted.UID != "" {
+		return nil
+	}
+	if wanted != nil && (wanted.Namespace != used.Namespace || wanted.Name != used.Name) {
+		return fmt.Errorf("PersistentVolume %q: spec.claimRef: the volume has the data of the claim %q. "+
+			"To give it to another claim, first remove the stored claimRef with Store.Update", volume.Name, used.Namespace+"/"+used.Name)
+	}
+	volume.Spec.ClaimRef = used
+	return nil
 }
 
 func keepJobSpec(spec, stored *batchv1.JobSpec) {

@@ -1,6 +1,7 @@
 package local_test
 
 import (
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -73,5 +74,27 @@ func TestApplyRaisesTheParallelism(t *testing.T) {
 		if count := len(m.Store.List("Pod", "")); count != 1 {
 			t.Fatalf("%d pods exist after %q", count, spec)
 		}
+	}
+}
+
+func TestApplyRemovesWhatAnEarlierManifestHasSet(t *testing.T) {
+	const own = `name: a, finalizers: [orphan], labels: {topology.kubernetes.io/zone: north},
+  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: b, uid: c, controller: true}]`
+	for kind, spec := range map[string]string{"PersistentVolumeClaim": oneGi, "Pod": "containers: [{name: main, image: app}]"} {
+		m := newMachine(t)
+		m.apply(manifest("v1", kind, own, spec), manifest("v1", kind, "name: a", spec))
+		if obj := m.Store.List(kind, "")[0]; len(obj.GetFinalizers())+len(obj.GetLabels())+len(obj.GetOwnerReferences()) > 0 {
+			t.Errorf("a field is left: %v", obj)
+		}
+	}
+}
+
+func TestApplyGivesAUsedVolumeToNoOtherClaim(t *testing.T) {
+	m := newMachine(t)
+	m.apply(disk("a", ""), database("east", "v1", 1))
+	m.run()
+	err := m.Apply(noon, m.parse(disk("a", "claimRef: {namespace: west, name: data-db-0}")))
+	if err == nil || !strings.Contains(err.Error(), `has the data of the claim "east/data-db-0"`) {
+		t.Errorf("got %v", err)
 	}
 }

@@ -9,8 +9,9 @@ import (
 
 // This file has the recipes of docs/local-host.md. Copy it for your own program.
 
-// reclaim wipes and frees each volume whose claim is gone, unless a pod may still use it.
-func reclaim(h *local.Host, wipe func(*corev1.PersistentVolume) error) error {
+// reclaim wipes and frees each volume whose claim is gone, unless a pod may still use it. reserved
+// has the claimRefs of your manifests, by the name of the volume. It may be nil.
+func reclaim(h *local.Host, reserved map[string]*corev1.ObjectReference, wipe func(*corev1.PersistentVolume) error) error {
 	for _, obj := range h.Store.List("PersistentVolume", "") {
 		volume := obj.(*corev1.PersistentVolume)
 		ref := volume.Spec.ClaimRef
@@ -21,7 +22,7 @@ func reclaim(h *local.Host, wipe func(*corev1.PersistentVolume) error) error {
 			return err
 		}
 		volume = volume.DeepCopy()
-		volume.Spec.ClaimRef = nil
+		volume.Spec.ClaimRef = reserved[volume.Name]
 		if _, err := h.Store.Update(volume); err != nil {
 			return err
 		}

@@ -86,6 +86,12 @@ func (x *index) note(before, after plan.Object) {
 	}
 }
 
+// touch makes an object count as changed.
+func (x *index) touch(obj plan.Object) {
+	x.note(nil, obj)
+	x.note(obj, nil)
+}
+
 // follow notes each difference to a store, whoever has written it.
 func (x *index) follow(store apiserver.Server) {
 	// A new kind can change what the name of a kind means, so begin again.

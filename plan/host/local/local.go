@@ -28,6 +28,7 @@ package local
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -194,6 +195,10 @@ func (h *Host) reconcile(now time.Time, kind *workloads.Kind, s *state) (wake ti
 	s.rest = rest{}
 	defer h.catchUp()
 	planner := func(undone []plan.Undone, memory any) (plan.Result, any, error) {
+		if kind.APIVersion != "" && s.ref.APIVersion != kind.APIVersion && !kinds.IsCustom(s.ref) {
+			return plan.Result{}, nil, fmt.Errorf("apiVersion: %q is not supported: delete the %s, and apply it as %s",
+				s.ref.APIVersion, kind.Name, kind.APIVersion)
+		}
 		l := &lister{reader: reader{index: &h.index}, host: h, kind: kind, state: s}
 		observed := workloads.Observed{Now: now, Undone: undone, Memory: memory, List: l.all, Intercept: l.intercept}
 		result, err := kind.Plan(workload, observed)

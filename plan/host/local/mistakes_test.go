@@ -182,3 +182,11 @@ func TestObservesAllNeedsAnObservedKind(t *testing.T) {
 		}
 	}
 }
+
+func TestFormerAPIVersion(t *testing.T) {
+	m := newMachine(t)
+	warnings, _ := settle(t, m.Host, m.parse(manifest("apps/v1beta2", "StatefulSet", "name: db", podsOf("db", "v1"))))
+	if len(warnings) != 1 || !strings.HasSuffix(warnings[0], "apply it as apps/v1") {
+		t.Errorf("the warnings are %q", warnings)
+	}
+}

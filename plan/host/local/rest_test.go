@@ -119,9 +119,9 @@ func TestObjectsThatAreEditedInPlace(t *testing.T) {
 	if count := len(m.Store.List("Pod", "")); count != 2 {
 		t.Errorf("%d pods exist after a failure, want 2", count)
 	}
-	rs := m.Store.List("ReplicaSet", "")[0].(*appsv1.ReplicaSet)
-	rs.Spec.Replicas = new(int32(2))
-	settle(t, m.Host, rs)
+	shallow := *m.Store.List("ReplicaSet", "")[0].(*appsv1.ReplicaSet)
+	*shallow.Spec.Replicas = 2
+	settle(t, m.Host, &shallow)
 	if count := len(m.Store.List("Pod", "")); count != 3 {
 		t.Errorf("%d pods exist after a scale-up, want 3", count)
 	}

@@ -24,7 +24,8 @@ type diskMachine struct {
 
 func (m *diskMachine) startPods() {
 	m.Settle(m.now)
-	m.must(nil, reclaim(m.Host, func(v *corev1.PersistentVolume) error {
+	reserved := map[string]*corev1.ObjectReference{"c": {Namespace: "east", Name: "data-db-0"}}
+	m.must(nil, reclaim(m.Host, reserved, func(v *corev1.PersistentVolume) error {
 		if m.open[v.Name] != "" {
 			m.t.Fatalf("%s is wiped while a process uses it", v.Name)
 		}
