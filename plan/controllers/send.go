@@ -7,6 +7,7 @@ import (
 	"reflect"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,10 +33,21 @@ import (
 // # Custom resources
 //
 // Give the workload the apiVersion, the kind, the metadata and the stored status of your resource.
+// Write the first two as constants, because typed clients return an empty TypeMeta. Without them,
+// the children name a built-in workload as their owner, and the garbage collector deletes them. So
+// Send reads a built-in owner before a Create, and fails if it does not exist. That check needs the
+// permission to get the built-in kind.
+//
 // Send cannot know where your type keeps the status, and returns an error for the UpdateStatus of
-// such a workload. Carry out that action yourself: copy the status of After into the resource from
-// which you have planned, and call Status().Update. For a Deployment, first store the annotations of
-// After, too.
+// such a workload. Carry out that action yourself, on the resource from which you have planned:
+//
+//	resource.Annotations = update.After.GetAnnotations() // only for a Deployment
+//	err = c.Update(ctx, resource)                        // it overwrites the status, so it comes first
+//	resource.Status = update.After.(*appsv1.Deployment).Status
+//	err = c.Status().Update(ctx, resource)
+//
+// With package plan/host, do that in Server.Send, and return the resource as Answer.Object. The View
+// is then asked for the kind of your resource.
 //
 // Nothing validates the changes of such a workload. With a renamed claim template, new pods start
 // with empty volumes, and a new selector abandons the pods. Let your CustomResourceDefinition refuse
@@ -49,7 +61,9 @@ func Send(ctx context.Context, clients Clients, action plan.Action) (plan.Object
 	case plan.Wait:
 		return nil, nil
 	case plan.Create:
-		err = checkObjects(clients, a, a.Object)
+		if err = checkObjects(clients, a, a.Object); err == nil {
+			err = checkOwnerKind(ctx, clients, a.Object)
+		}
 	case plan.UpdateStatus:
 		err = checkObjects(clients, a, a.Before, a.After)
 	case plan.Update:
@@ -91,6 +105,24 @@ func checkObjects(clients Clients, action plan.Action, objects ...plan.Object) e
 		}
 	}
 	return nil
+}
+
+// checkOwnerKind refuses a new object whose controller is a built-in workload that does not exist.
+// That happens if the workload of a custom resource lacks its kind. The garbage collector would
+// delete each new pod at once, and no error would say why.
+func checkOwnerKind(ctx context.Context, clients Clients, obj plan.Object) error {
+	controller := metav1.GetControllerOfNoCopy(obj)
+	if controller == nil || controller.UID == "" || controller.APIVersion != "apps/v1" && controller.APIVersion != "batch/v1" {
+		return nil
+	}
+	ref := plan.Ref{APIVersion: controller.APIVersion, Kind: controller.Kind, Namespace: obj.GetNamespace(), Name: controller.Name}
+	owner := apicalls.Named(clients.GetClient().Scheme(), ref)
+	err := clients.GetAPIReader().Get(ctx, client.ObjectKeyFromObject(owner), owner)
+	if apierrors.IsNotFound(err) || err == nil && owner.GetUID() != controller.UID {
+		return fmt.Errorf("send: the owner of the new object does not exist: %s with the UID %s. "+
+			"If the workload stands for a custom resource, set its APIVersion and Kind", ref, controller.UID)
+	}
+	return nil // any other error proves nothing, and must not stop a repair
 }
 
 // checkLive refuses an adoption by an owner that is gone. The garbage collector would delete the

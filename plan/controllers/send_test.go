@@ -170,7 +170,12 @@ func pointersTo[T any](items []T) (pointers []*T) {
 func testSendMistakes(n tenant) {
 	described := &appsv1.Deployment{ObjectMeta: n.widget().ObjectMeta}
 	described.APIVersion, described.Kind = "example.com/v1", "Widget"
+	kindless := &appsv1.Deployment{ObjectMeta: described.ObjectMeta, Spec: n.widget().Spec}
+	kindless.UID = "uid-of-a-widget"
+	first, err := rollout.Plan(kindless, rollout.Observed{Now: time.Now()}, rollout.Policy{})
+	succeed(n.t, err)
 	for want, action := range map[string]plan.Action{
+		"set its APIVersion and Kind":                  first.Actions[0],
 		"copy the status of After into your resource":  plan.UpdateStatus{Before: described, After: described},
 		"an object of the plan.Create is nil":          plan.Create{},
 		"add *controllers_test.database to the scheme": plan.Create{Object: &database{}},
