@@ -74,7 +74,7 @@ func TestSettleIsLinear(t *testing.T) {
 		// Maps and slices grow by doubling, so they are equally full at these two sizes.
 		few, _ := measure(20)
 		many, idle := measure(160)
-		if many > 10*few { // linear is 8. Maps grow in steps, and the race detector empties pools at random.
+		if many > 10*few { // linear growth gives 8
 			t.Errorf("20 %s allocate %d bytes, and 160 allocate %d", c.name, few, many)
 		}
 		if !c.isWrapped && idle > many/10 {
