@@ -40,7 +40,7 @@ func (h *Host) Apply(now time.Time, obj plan.Object) error {
 		return err
 	}
 	if obj.GetResourceVersion() != "" {
-		h.index.touch(stored) // the caller may have edited a shallow copy, and so the stored object
+		h.index.touch(stored) // the caller may have edited the stored object, and then copied it
 	} else if manifest, ok := copyAs(obj, stored); ok { // otherwise the store says what is wrong
 		h.keepMetadata(manifest, stored)
 		if err := keepSpec(manifest, stored); err != nil {
@@ -117,7 +117,7 @@ func keepSpec(obj, stored plan.Object) error {
 	case *corev1.PersistentVolume:
 		return keepClaimRef(obj, stored.(*corev1.PersistentVolume).Spec.ClaimRef)
 	case *corev1.Namespace:
-		obj.Spec = stored.(*corev1.Namespace).Spec // it has only finalizers
+		obj.Spec = *stored.(*corev1.Namespace).Spec.DeepCopy() // it has only finalizers
 	}
 	return nil
 }
@@ -132,14 +132,14 @@ func keepClaimRef(volume *corev1.PersistentVolume, used *corev1.ObjectReference)
 		return fmt.Errorf("PersistentVolume %q: spec.claimRef: the volume has the data of the claim %q. "+
 			"To give it to another claim, first remove the stored claimRef with Store.Update", volume.Name, used.Namespace+"/"+used.Name)
 	}
-	volume.Spec.ClaimRef = used
+	volume.Spec.ClaimRef = used.DeepCopy()
 	return nil
 }
 
 func keepJobSpec(spec, stored *batchv1.JobSpec) {
 	// The store has written down the default of completions when the Job got a parallelism.
 	if spec.Completions == nil && generic.Deref(stored.Completions, 0) == 1 {
-		spec.Completions = stored.Completions
+		spec.Completions = new(int32(1))
 	}
 	if generic.Deref(spec.ManualSelector, false) || stored.Selector == nil {
 		return

@@ -121,8 +121,39 @@ func TestObjectsThatAreEditedInPlace(t *testing.T) {
 	}
 	shallow := *m.Store.List("ReplicaSet", "")[0].(*appsv1.ReplicaSet)
 	*shallow.Spec.Replicas = 2
-	settle(t, m.Host, &shallow)
+	settle(t, m.Host, shallow.DeepCopy())
 	if count := len(m.Store.List("Pod", "")); count != 3 {
 		t.Errorf("%d pods exist after a scale-up, want 3", count)
+	}
+}
+
+// A shallow copy shares its pointers, lists and maps with the stored object.
+func TestShallowCopiesThatAreEdited(t *testing.T) {
+	m := newMachine(t)
+	settle(t, m.Host, replicaSet("web", 1))
+	m.run()
+	stored := func() *appsv1.ReplicaSet { return objects.List[*appsv1.ReplicaSet](&m.Store, "")[0] }
+
+	pod := *objects.List[*corev1.Pod](&m.Store, "")[0]
+	pod.Status.Conditions[0].Status = corev1.ConditionFalse
+	m.must(m.Store.UpdateStatus(&pod))
+	m.Settle(m.now)
+	if ready := stored().Status.ReadyReplicas; ready != 0 {
+		t.Errorf("%d pods count as ready, want 0", ready)
+	}
+
+	scaled := *stored()
+	*scaled.Spec.Replicas = 2
+	m.must(m.Store.Update(&scaled))
+	m.Settle(m.now)
+	if count := len(m.Store.List("Pod", "")); count != 2 {
+		t.Errorf("%d pods exist after a scale-up, want 2", count)
+	}
+
+	before := stored()
+	m.must(m.Store.Update(before.DeepCopy()))
+	m.must(m.Store.UpdateStatus(before.DeepCopy()))
+	if stored() != before {
+		t.Error("an unchanged deep copy has replaced the stored object")
 	}
 }

@@ -125,7 +125,6 @@ func (s *Server) Create(now time.Time, sent plan.Object) (plan.Object, error) {
 // Update replaces everything but the status. Without a resourceVersion it overwrites what others
 // have written. An update that changes nothing is not a write.
 func (s *Server) Update(sent plan.Object) (plan.Object, error) {
-	s.replaceEdited(sent)
 	obj, current, err := s.receiveUpdate(sent)
 	if err != nil {
 		return nil, err
@@ -145,7 +144,10 @@ func (s *Server) Update(sent plan.Object) (plan.Object, error) {
 	if changed && obj.GetGeneration() > 0 {
 		obj.SetGeneration(obj.GetGeneration() + 1)
 	}
-	return s.store(current, obj), nil
+	if s.store(current, obj) == current {
+		return s.replaceEdited(current, sent), nil
+	}
+	return obj, nil
 }
 
 // removeFinalizers removes the finalizers that the update removes. Everything else stays as it is
@@ -182,7 +184,6 @@ func (s *Server) updateStatusAndAnnotations(update plan.UpdateStatus) (plan.Obje
 // UpdateStatus replaces the status. The annotations are replaced, too, unless the object is a
 // custom resource: an unstructured object, or one of a Go type of your own.
 func (s *Server) UpdateStatus(sent plan.Object) (plan.Object, error) {
-	s.replaceEdited(sent)
 	received, current, err := s.receiveUpdate(withoutSpec(sent))
 	if err != nil {
 		return nil, err
@@ -197,7 +198,7 @@ func (s *Server) UpdateStatus(sent plan.Object) (plan.Object, error) {
 		return nil, invalid(obj, errs)
 	}
 	if hasSameStatus(obj, current) {
-		return current, nil
+		return s.replaceEdited(current, sent), nil
 	}
 	s.put(obj, !isFinished(obj))
 	return obj, nil
@@ -296,14 +297,6 @@ func (s *Server) Load(objects ...plan.Object) error {
 		s.put(obj, true)
 	}
 	return nil
-}
-
-// replaceEdited stores a copy if the caller sends the stored object itself, which it may have edited
-// against the rules. That is no write, but whoever compares two Servers then notices the object.
-func (s *Server) replaceEdited(sent plan.Object) {
-	if s.collectionOf(plan.KindOf(sent)).get(sent.GetNamespace(), sent.GetName()) == sent {
-		s.replace(nextVersion(sent), true)
-	}
 }
 
 // getExact is Get with the UID as a precondition, if there is one.
