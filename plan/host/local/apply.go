@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/reservations"
 	"github.com/kubeplan/kubeplan/internal/planner/revisions"
 	"github.com/kubeplan/kubeplan/plan"
@@ -74,6 +75,9 @@ var (
 )
 
 func (h *Host) keepMetadata(obj, stored plan.Object) {
+	if objects.IsInvented(stored) && !objects.IsInvented(obj) {
+		obj.SetUID("") // the creation has ignored the UID of another cluster, too
+	}
 	if annotations := withKeys(obj.GetAnnotations(), stored.GetAnnotations(), assignedAnnotations); len(annotations) > 0 {
 		obj.SetAnnotations(annotations)
 	}

@@ -6,6 +6,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -96,5 +98,25 @@ func TestApplyGivesAUsedVolumeToNoOtherClaim(t *testing.T) {
 	err := m.Apply(noon, m.parse(disk("a", "claimRef: {namespace: west, name: data-db-0}")))
 	if err == nil || !strings.Contains(err.Error(), `has the data of the claim "east/data-db-0"`) {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestApplyIgnoresTheUIDOfAnotherCluster(t *testing.T) {
+	m := newMachine(t)
+	exported := manifest("batch/v1", "Job", "name: once, uid: 6f1c2b1e-8a43-4d0c-9f57-2d9b7c1e5a10", task)
+	m.apply(exported)
+	first := m.Store.List("Job", "")[0]
+	m.apply(exported)
+	if second := m.Store.List("Job", "")[0]; second != first {
+		t.Errorf("the manifest has changed the Job: %v", plan.Update{Before: first, After: second})
+	}
+
+	// A UID of this store is a precondition.
+	m.remove(first, metav1.DeletePropagationBackground)
+	m.apply(exported)
+	former := generic.DeepCopy(first)
+	former.SetResourceVersion("")
+	if err := m.Apply(noon, former); !apierrors.IsConflict(err) {
+		t.Errorf("a copy of the deleted Job gets %v, want a Conflict", err)
 	}
 }
