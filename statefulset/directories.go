@@ -75,6 +75,9 @@ func isClaimInRange(set statefulSet, name string) bool {
 // the volume is of the type nfs, csi, hostPath or local.
 func directory(v *corev1.PersistentVolume) string {
 	onNodes := func(folder string) string { // the same path is another directory on another node
+		if v.Spec.NodeAffinity == nil {
+			return path.Clean(folder) + " on any node"
+		}
 		nodes, _ := json.Marshal(v.Spec.NodeAffinity)
 		return path.Clean(folder) + " on " + string(nodes)
 	}

@@ -121,6 +121,9 @@ func TestSharedDirectory(t *testing.T) {
 			}}}}
 		}
 	}
+	hostPath := func(v *corev1.PersistentVolume) {
+		v.Spec.NFS, v.Spec.HostPath = nil, &corev1.HostPathVolumeSource{Path: "/disk"}
+	}
 	const shared = "PersistentVolumes pv and pv2 are the same directory, nfs nfs:/mount/dir: their pods overwrite each other's files"
 	for _, tt := range []struct {
 		name    string
@@ -139,6 +142,8 @@ func TestSharedDirectory(t *testing.T) {
 		{"volumes that no claim needs", volumes(volume("x", "1Gi", at("/mount/dir")), volume("y", "1Gi", at("/mount/dir"))), true, nil},
 		{"two paths", volumes(volume("pv", "1Gi", at("/mount/a")), volume("pv2", "1Gi", at("/mount/b"))), true, nil},
 		{"one path on one node", volumes(volume("pv", "1Gi", local("a")), volume("pv2", "1Gi", local("a"))), true, []string{"local /disk"}},
+		{"one path without a node affinity",
+			volumes(volume("pv", "1Gi", hostPath), volume("pv2", "1Gi", hostPath)), true, []string{"hostPath /disk on any node: "}},
 		{"one path on two nodes", volumes(volume("pv", "1Gi", local("a")), volume("pv2", "1Gi", local("b"))), true, nil},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
