@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"runtime"
 )
 
 // restore reads the state file, if there is one.
@@ -35,6 +37,24 @@ func (m *machine) save() error {
 	if err := errors.Join(json.NewEncoder(next).Encode(m.host.Store), next.Sync(), next.Close()); err != nil {
 		return err
 	}
+	if err := os.Rename(next.Name(), m.file); err != nil {
+		return err
+	}
+	if err := syncFolder(filepath.Dir(m.file)); err != nil {
+		return err
+	}
 	m.saved = m.host.Store.Version()
-	return os.Rename(next.Name(), m.file)
+	return nil
+}
+
+// syncFolder writes a rename to the disk. Otherwise a power failure could bring the old file back.
+func syncFolder(name string) error {
+	if runtime.GOOS == "windows" {
+		return nil // it cannot sync a folder
+	}
+	folder, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	return errors.Join(folder.Sync(), folder.Close())
 }

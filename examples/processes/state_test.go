@@ -63,20 +63,37 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// startProgram runs the command with a state file.
+// startProgram runs the command with a state file. At the end of the test, no process of its pods
+// may be left, although the program is killed.
 func startProgram(t *testing.T, file string) (input io.Writer, kill func()) {
 	program, err := os.Executable()
 	must(t, err)
 	cmd := exec.Command(program, "-listen", "127.0.0.1:0", "-state", file)
-	cmd.Env, cmd.Stderr = append(os.Environ(), "AS_HOST=1"), os.Stderr
+	logs, logged, err := os.Pipe() // the processes of the pods inherit it
+	must(t, err)
+	defer logged.Close()
+	cmd.Env, cmd.Stderr = append(os.Environ(), "AS_HOST=1"), logged
 	input, err = cmd.StdinPipe()
 	must(t, err)
 	must(t, cmd.Start())
+	allEnded := make(chan struct{})
+	go func() {
+		defer close(allEnded)
+		defer logs.Close()
+		_, _ = io.Copy(os.Stderr, logs)
+	}()
 	kill = func() {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}
-	t.Cleanup(kill)
+	t.Cleanup(func() {
+		kill()
+		select {
+		case <-allEnded:
+		case <-time.After(timeout):
+			t.Error("a process has outlived the program")
+		}
+	})
 	return input, kill
 }
 
@@ -159,4 +176,17 @@ func TestKilledDuringAJob(t *testing.T) {
 func TestShutDownDeletesThePodsOfAJob(t *testing.T) {
 	m := started(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "once"}, Spec: report("").Spec.JobTemplate.Spec})
 	await(t, m, "the Job", func() bool { return workloads.Status(m.host.Store.List("Job", "")[0]).Done })
+}
+
+func TestFailedSaveIsRepeated(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "state.json")
+	m := newMachine(file)
+	must(t, os.Mkdir(file, 0o700))
+	if m.save() == nil {
+		t.Fatal("the state has replaced a folder")
+	}
+	must(t, os.Remove(file))
+	must(t, m.save())
+	_, err := os.Stat(file)
+	must(t, err)
 }
