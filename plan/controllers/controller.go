@@ -53,6 +53,8 @@ type Controller[T client.Object] struct {
 	// For a kind that is not observed, the list is empty, and the object gets the event NotObserved.
 	//
 	// A plan may write only the workload and the observed kinds. An error of Plan becomes an event.
+	// A wrapper cannot suspend a built-in Job that has started. The planner would clear
+	// status.startTime, and the API server allows that only if the stored Job is suspended.
 	Planner workloads.Kind
 	// Workload converts an object to the built-in workload that the planner expects. Copy the stored
 	// status of the object into the workload. The object becomes the controller of everything that
