@@ -46,5 +46,6 @@
 // feature gates. The file internal/conformance/DEVIATIONS.md lists the differences.
 //
 // After an edit of the schedule, R may lie in the past. A host plans after each change, so that run
-// starts at once. Kubernetes starts it only at its next sync. Set startingDeadlineSeconds to skip it.
+// starts at once. Kubernetes starts it only at its next sync. Set startingDeadlineSeconds to skip
+// it.
 package cronjob

@@ -277,7 +277,9 @@ func TestPlanRefuses(t *testing.T) {
 		{name: "two time zones", cronJob: hello(schedule("TZ=UTC 0 5 * * *"), zone("UTC")), err: `spec.schedule: Invalid value: "TZ=UTC 0 5 * * *": use spec.timeZone for the time zone`},
 		{name: "an empty time zone", cronJob: hello(zone("")), err: `spec.timeZone: Invalid value: "": unknown time zone, or it is not installed`},
 		{name: "the time zone of the process", cronJob: hello(zone("Local")), zone: time.Local, err: `spec.timeZone: Invalid value: "Local": unknown time zone, or it is not installed`},
-		{name: "a time zone that was not loaded", cronJob: hello(zone("Mars/Phobos")), err: `spec.timeZone: Invalid value: "Mars/Phobos": unknown time zone, or it is not installed, or the caller has not loaded it into Observed.Zone`},
+		{name: "a time zone that was not loaded", cronJob: hello(zone("Mars/Phobos")),
+			err: `spec.timeZone: Invalid value: "Mars/Phobos": unknown time zone, ` +
+				`or it is not installed, or the caller has not loaded it into Observed.Zone`},
 		{name: "another time zone was loaded", cronJob: hello(zone("Europe/Berlin")), zone: time.UTC, err: `spec.timeZone: Invalid value: "Europe/Berlin": unknown time zone, or it is not installed`},
 		{name: "a negative deadline", cronJob: hello(deadline(-1)), err: "spec.startingDeadlineSeconds: Invalid value: -1: must be greater than or equal to 0"},
 		{name: "negative history limits", cronJob: hello(history(-1, -2)),

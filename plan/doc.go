@@ -59,7 +59,8 @@
 //     for this workload. The writes of other clients may appear later. The cached client of
 //     controller-runtime does not ensure this: with it, a rollout exceeds maxSurge, and a Job runs
 //     too many pods. Read without a cache, or use package plan/host.
-//   - Only one process plans a workload at a time. A new leader sees the writes of the previous one.
+//   - Only one process plans a workload at a time. A new leader sees the writes of the previous
+//     one.
 //   - The host sends each action as the comment of its type asks, with all its preconditions. Send
 //     of package plan/controllers does that.
 //   - The store behaves like an API server. For example, it raises metadata.generation when a spec

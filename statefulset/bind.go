@@ -91,7 +91,8 @@ func reserveBoundVolumes(set statefulSet, found observedPods, observed Observed,
 		}
 	}
 	// Without the permission, these updates must not keep a host busy forever. But if the host
-	// retries other actions anyway, they stay: a refusal that comes and goes would reset its backoff.
+	// retries other actions anyway, they stay: a refusal that comes and goes would reset its
+	// backoff.
 	allowed := generic.Without(result.Actions, func(a plan.Action) bool { return refused.forbidden[a.Target().Name] })
 	if len(result.Actions)-len(allowed) >= len(observed.Undone) {
 		result.Actions = allowed

@@ -42,7 +42,8 @@ func warnOfSharedDirectories(set statefulSet, found observedPods, volumes []*cor
 		if names := directories[where]; len(names) > 1 {
 			slices.Sort(names)
 			result.Events = append(result.Events, plan.Warning("SharedDirectory",
-				"PersistentVolumes %s are the same directory, %s: their pods overwrite each other's files", strings.Join(names, " and "), where))
+				"PersistentVolumes %s are the same directory, %s: their pods overwrite each other's files",
+				strings.Join(names, " and "), where))
 		}
 	}
 	return result

@@ -87,7 +87,10 @@ func (n *neighborhood) addWorkload() {
 		&appsv1.ReplicaSet{ObjectMeta: meta, Spec: appsv1.ReplicaSetSpec{Replicas: replicas, Selector: selector, Template: template}},
 		&appsv1.Deployment{ObjectMeta: meta, Spec: appsv1.DeploymentSpec{Replicas: replicas, Selector: selector, Template: template}},
 		&appsv1.DaemonSet{ObjectMeta: meta, Spec: appsv1.DaemonSetSpec{Selector: selector, Template: template}},
-		&batchv1.CronJob{ObjectMeta: meta, Spec: batchv1.CronJobSpec{Schedule: "* * * * *", JobTemplate: batchv1.JobTemplateSpec{Spec: task}}},
+		&batchv1.CronJob{
+			ObjectMeta: meta,
+			Spec:       batchv1.CronJobSpec{Schedule: "* * * * *", JobTemplate: batchv1.JobTemplateSpec{Spec: task}},
+		},
 	)))
 }
 
@@ -120,7 +123,8 @@ func (n *neighborhood) editWorkload() {
 
 func (n *neighborhood) deleteWorkload() {
 	if workload := n.drawObject("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "Job", "CronJob"); workload != nil {
-		simtest.Remove(n.t, n.Cluster, workload, oneOf[metav1.DeletionPropagation](n.random, "Orphan", "Orphan", "Background", "Foreground"))
+		policy := oneOf[metav1.DeletionPropagation](n.random, "Orphan", "Orphan", "Background", "Foreground")
+		simtest.Remove(n.t, n.Cluster, workload, policy)
 	}
 }
 

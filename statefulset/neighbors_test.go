@@ -210,7 +210,8 @@ func (n *neighborhood) checkController(workload plan.Object, w sim.Write) {
 		return pod.GetUID() == controller.UID && metav1.IsControlledBy(pod, workload)
 	}
 	if controller != nil && controller.UID != workload.GetUID() && !slices.ContainsFunc(n.observed.List("Pod"), isOwnPod) {
-		n.report("NeighborsKeepApart", "%s writes an object that %s %s controls: %s", plan.RefTo(workload), controller.Kind, controller.Name, w)
+		n.report("NeighborsKeepApart", "%s writes an object that %s %s controls: %s",
+			plan.RefTo(workload), controller.Kind, controller.Name, w)
 	}
 }
 

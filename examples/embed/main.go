@@ -20,7 +20,8 @@ import (
 
 func main() {
 	ctrl.SetLogger(zap.New())
-	// Before you deploy an operator, also set LeaderElection, as the one in the folder migration does.
+	// Before you deploy an operator, also set LeaderElection, as the one in the folder migration
+	// does.
 	mgr, err := ctrl.NewManager(ctrl.GetConfigOrDie(), ctrl.Options{Scheme: clientgoscheme.Scheme})
 	if err != nil {
 		log.Fatal(err)

@@ -1,5 +1,5 @@
-// Package faulttest tests a controller on a real API server, with late watches, lost responses and a
-// restart. The module plan/controllers and the examples share it, so it imports no client.
+// Package faulttest tests a controller on a real API server, with late watches, lost responses and
+// a restart. The module plan/controllers and the examples share it, so it imports no client.
 //
 // Give the controller a [Network], and judge it by its [Pods]:
 //
@@ -118,8 +118,9 @@ func delayed(body io.ReadCloser, lag time.Duration) io.ReadCloser {
 	return reader
 }
 
-// ForEachNetwork runs a subtest for each resource whose watches are late. One late watch can do more
-// harm than all, since the others wake the controller. The subtests mostly wait, so all run at once.
+// ForEachNetwork runs a subtest for each resource whose watches are late. One late watch can do
+// more harm than all, since the others wake the controller. The subtests mostly wait, so all run at
+// once.
 func ForEachNetwork(t *testing.T, late []string, test func(*testing.T, *Network)) {
 	var running sync.WaitGroup
 	for _, resource := range late {

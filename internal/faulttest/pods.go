@@ -117,8 +117,8 @@ func (p *Pods) await(what string, isTrue func() bool) {
 	}
 }
 
-// Take returns the counts, and begins new ones. It first lets the late watches deliver their events,
-// since a controller may still react to them.
+// Take returns the counts, and begins new ones. It first lets the late watches deliver their
+// events, since a controller may still react to them.
 func (p *Pods) Take() Counts {
 	time.Sleep(2 * *lag)
 	p.mu.Lock()

@@ -11,9 +11,9 @@
 //	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
 //	go test ./rollout -run 'States$' -states 300000                   # all states
 //
-// The defaults of -rapid.checks and -states depend on the switch of package testsize. Without it, the
-// search for a mutant begins with a saved seed. If such tests become slow after you have changed a
-// generator or added a mutant, save the seeds again:
+// The defaults of -rapid.checks and -states depend on the switch of package testsize. Without it,
+// the search for a mutant begins with a saved seed. If such tests become slow after you have
+// changed a generator or added a mutant, save the seeds again:
 //
 //	go test ./rollout -run 'Guarantee|Mutant' -save-seeds
 //

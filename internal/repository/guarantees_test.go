@@ -59,8 +59,8 @@ func TestReferenceListsAllGuarantees(t *testing.T) {
 	}
 }
 
-// Neither a defect nor a way to lose data may hide on another page, such as the reference, which few
-// users read.
+// Neither a defect nor a way to lose data may hide on another page, such as the reference, which
+// few users read.
 func TestPageListsAllKnownProblems(t *testing.T) {
 	t.Chdir(root)
 	page := oneLine(read(t, guaranteesPage))

@@ -12,7 +12,8 @@ import (
 var (
 	// reachesKubectl matches code that starts kubectl, or that imports or builds the tool.
 	reachesKubectl = regexp.MustCompile(`"KUBECTL_PATH"|/(internal/cli(/kubectl)?|cmd/kubectl-kubeplan|examples/kubeplan)"`)
-	// searchesPath matches the start of a program that may be missing, or may be the user's kubectl.
+	// searchesPath matches the start of a program that may be missing, or may be the user's
+	// kubectl.
 	searchesPath = regexp.MustCompile(`exec\.(Command|CommandContext|LookPath)\([^"\n]*"(kubectl|helm)"|` +
 		`exec\.Command(Context)?\([^"\n]*"(/bin/)?(ba)?sh"`)
 )

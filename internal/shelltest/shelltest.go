@@ -1,4 +1,5 @@
-// Package shelltest gives tests a shell and a stub for kubectl, and keeps them from the user's cluster.
+// Package shelltest gives tests a shell and a stub for kubectl, and keeps them from the user's
+// cluster.
 //
 // Importing it is enough for the latter. The tool then finds no kubectl, also in a child process,
 // and no program finds a kubeconfig. A test in internal/repository demands this import.

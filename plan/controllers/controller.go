@@ -28,8 +28,8 @@ import (
 // cluster-scoped. The controller uses the cache of the manager, which may be limited to namespaces.
 //
 //   - With Roles instead of a ClusterRole, list their namespaces in Cache.DefaultNamespaces.
-//   - A cache with a selector or a transform must keep the pods and revisions of the workloads, with
-//     their metadata and their spec.
+//   - A cache with a selector or a transform must keep the pods and revisions of the workloads,
+//     with their metadata and their spec.
 //   - The events of a cluster-scoped object go to the namespace default.
 type Controller[T client.Object] struct {
 	// Planner plans the workload.
@@ -43,14 +43,15 @@ type Controller[T client.Object] struct {
 	//
 	// Of the kinds that one of the six planners observes by itself, Observed.List returns only what
 	// that planner needs, and only a change that matters to it wakes the workload. For a node, that
-	// is a change of its labels, its taints or spec.unschedulable. A Deployment is not woken by most
-	// changes of its pods. If a wrapper needs more, name the kind in Planner.ObservesAll. Such a kind
-	// is no longer optional, so the controller needs the permission to read it.
+	// is a change of its labels, its taints or spec.unschedulable. A Deployment is not woken by
+	// most changes of its pods. If a wrapper needs more, name the kind in Planner.ObservesAll. Such
+	// a kind is no longer optional, so the controller needs the permission to read it.
 	//
 	// To read the other objects of type T, name their own kind in ObservesAll and in Observed.List:
 	// "Database", not "StatefulSet". A plan may not yet see what the plans of those objects wrote.
 	//
-	// For a kind that is not observed, the list is empty, and the object gets the event NotObserved.
+	// For a kind that is not observed, the list is empty, and the object gets the event
+	// NotObserved.
 	//
 	// A plan may write only the workload and the observed kinds. An error of Plan becomes an event.
 	// A wrapper cannot suspend a built-in Job that has started. The planner would clear
@@ -69,19 +70,19 @@ type Controller[T client.Object] struct {
 	// workload for the same object. The pod template may read the status, but no part of it that a
 	// rollout changes.
 	//
-	// Return nil while an input of the workload does not exist yet, such as a Secret. The controller
-	// then writes nothing: running pods stay, but no lost pod is replaced, unless it belongs to a
-	// built-in ReplicaSet or Job. An object that is older than five minutes gets the event Invalid. Do
-	// not return 0 replicas instead, which deletes all pods. The folder examples/embed/migration shows
-	// how the inputs reach Workload through the status.
+	// Return nil while an input of the workload does not exist yet, such as a Secret. The
+	// controller then writes nothing: running pods stay, but no lost pod is replaced, unless it
+	// belongs to a built-in ReplicaSet or Job. An object that is older than five minutes gets the
+	// event Invalid. Do not return 0 replicas instead, which deletes all pods. The folder
+	// examples/embed/migration shows how the inputs reach Workload through the status.
 	//
 	// No API server validates the workload, so the controller does. If the workload is invalid, or if
 	// a change would abandon running pods or their claims, the controller writes nothing for the
 	// object, and records the event Invalid. If a new pod template is invalid or keeps changing, the
 	// controller holds only the update, and records the event UpdateHeld. Lost pods then return, and
 	// scaling works, except from 0. "What the controller checks" in docs/embedding.md has the details.
-	// For a hold, the controller keeps the annotations kubeplan.io/partition and kubeplan.io/stopped on
-	// the newest ControllerRevision or ReplicaSet.
+	// For a hold, the controller keeps the annotations kubeplan.io/partition and
+	// kubeplan.io/stopped on the newest ControllerRevision or ReplicaSet.
 	Workload func(T) plan.Object
 	// SetStatus puts the status of the planned workload into the object. It is easiest to keep the
 	// whole status. A part of the status is enough for a ReplicaSet or a DaemonSet. The other

@@ -19,7 +19,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// Only a resource that is no longer new gets a Warning for a missing workload. Both are planned again.
+// Only a resource that is no longer new gets a Warning for a missing workload. Both are planned
+// again.
 func TestWorkloadIsNil(t *testing.T) {
 	scheme := runtime.NewScheme()
 	succeed(t, clientgoscheme.AddToScheme(scheme))

@@ -19,8 +19,8 @@ import (
 // controller of your own. [Controller] sends its actions itself.
 //
 // Each plan must see the writes of the earlier plans, and the cached client of a manager does not
-// show them in time. So plan from uncached reads, as the example does, or let package plan/host wait
-// for your informers, as examples/embed/informers does. In both cases, use leader election.
+// show them in time. So plan from uncached reads, as the example does, or let package plan/host
+// wait for your informers, as examples/embed/informers does. In both cases, use leader election.
 //
 // Send returns the stored object after a Create, an Update or an UpdateStatus, and otherwise nil.
 // It returns the errors of the API server as they are, but the deletion of an object that is gone
@@ -42,16 +42,16 @@ import (
 // such a workload. Carry out that action yourself, on the resource from which you have planned:
 //
 //	resource.Annotations = update.After.GetAnnotations() // only for a Deployment
-//	err = c.Update(ctx, resource)                        // it overwrites the status, so it comes first
+//	err = c.Update(ctx, resource)                        // first, since it overwrites the status
 //	resource.Status = update.After.(*appsv1.Deployment).Status
 //	err = c.Status().Update(ctx, resource)
 //
-// With package plan/host, do that in Server.Send, and return the resource as Answer.Object. The View
-// is then asked for the kind of your resource.
+// With package plan/host, do that in Server.Send, and return the resource as Answer.Object. The
+// View is then asked for the kind of your resource.
 //
 // Nothing validates the changes of such a workload. With a renamed claim template, new pods start
-// with empty volumes, and a new selector abandons the pods. Let your CustomResourceDefinition refuse
-// such edits, or use [Controller].
+// with empty volumes, and a new selector abandons the pods. Let your CustomResourceDefinition
+// refuse such edits, or use [Controller].
 func Send(ctx context.Context, clients Clients, action plan.Action) (plan.Object, error) {
 	if clients == nil {
 		return nil, errors.New("send: the clients are nil: pass the manager")
@@ -87,8 +87,8 @@ func Send(ctx context.Context, clients Clients, action plan.Action) (plan.Object
 	return stored, nil
 }
 
-// checkObjects refuses a workload that only describes a custom resource. A client chooses the URL by
-// the Go type, so it would send the request to a built-in workload of the same name.
+// checkObjects refuses a workload that only describes a custom resource. A client chooses the URL
+// by the Go type, so it would send the request to a built-in workload of the same name.
 func checkObjects(clients Clients, action plan.Action, objects ...plan.Object) error {
 	for _, obj := range objects {
 		if obj == nil || reflect.ValueOf(obj).IsZero() {

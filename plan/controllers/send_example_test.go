@@ -53,9 +53,10 @@ func (r replicaSetReconciler) SetupWithManager(mgr ctrl.Manager) error {
 // This program calls a planner in its own Reconcile. It takes the place of the ReplicaSet
 // controller, so disable the built-in controller first.
 //
-// Each call lists all pods of the namespace from the API server, so this way suits small namespaces.
-// It passes no Undone, so a write that is always refused can block the workload. For a DaemonSet or a
-// CronJob, also pass the Memory of each result to the next plan. For Jobs, also run job.Cleanup.
+// Each call lists all pods of the namespace from the API server, so this way suits small
+// namespaces. It passes no Undone, so a write that is always refused can block the workload. For a
+// DaemonSet or a CronJob, also pass the Memory of each result to the next plan. For Jobs, also run
+// job.Cleanup.
 func ExampleSend() {
 	options := ctrl.Options{LeaderElection: true, LeaderElectionID: "replicasets.example.com"}
 	mgr, err := ctrl.NewManager(ctrl.GetConfigOrDie(), options)

@@ -22,8 +22,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// BenchmarkObservesAll measures what one change of a pod costs an operator that has 200 resources of
-// two pods in one namespace. Run it with -benchtime 10x.
+// BenchmarkObservesAll measures what one change of a pod costs an operator that has 200 resources
+// of two pods in one namespace. Run it with -benchtime 10x.
 func BenchmarkObservesAll(b *testing.B) {
 	const resources = 200
 	c := testenv.Start(b, func(env *envtest.Environment) { env.CRDDirectoryPaths = []string{"testdata/widgets.yaml"} })

@@ -67,7 +67,11 @@ func testBindsWithoutPermission(n tenant) {
 	const name = "reader"
 	user := grant(n.t, n.Cluster, name, []string{n.namespace}, "*")
 	meta := metav1.ObjectMeta{Name: "volume-reader"}
-	read := rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"persistentvolumes", "pods"}, Verbs: []string{"get", "list", "watch"}}
+	read := rbacv1.PolicyRule{
+		APIGroups: []string{""},
+		Resources: []string{"persistentvolumes", "pods"},
+		Verbs:     []string{"get", "list", "watch"},
+	}
 	n.create(&rbacv1.ClusterRole{ObjectMeta: meta, Rules: []rbacv1.PolicyRule{read}})
 	n.create(&rbacv1.ClusterRoleBinding{
 		ObjectMeta: meta,

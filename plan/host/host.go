@@ -132,7 +132,8 @@ type Write struct {
 // With the informers of client-go, pass nil, as examples/embed/informers does. Start the informers
 // only after the host has become the leader, and wait until they have synced. Their first list must
 // be current. A streaming list always is. But if the client or the API server has streaming lists
-// turned off, an informer accepts a list of any age. This option prevents that, and suits both cases:
+// turned off, an informer accepts a list of any age. This option prevents that, and suits both
+// cases:
 //
 //	informers.WithTweakListOptions(func(options *metav1.ListOptions) {
 //		if options.ResourceVersion == "0" { // any version, however old
@@ -140,10 +141,10 @@ type Write struct {
 //		}
 //	})
 //
-// If the informers run before the election, take the versions from uncached lists with limit 1, once
-// for all workloads. That is safe, but the first plan may wait for minutes, with or without streaming
-// lists. A list has the version of the whole cluster, and an informer reaches that version only with
-// the next change of its own kind, or with a bookmark.
+// If the informers run before the election, take the versions from uncached lists with limit 1,
+// once for all workloads. That is safe, but the first plan may wait for minutes, with or without
+// streaming lists. A list has the version of the whole cluster, and an informer reaches that
+// version only with the next change of its own kind, or with a bookmark.
 func New(current map[string]string) *Workload {
 	w := &Workload{}
 	for kind, version := range current {

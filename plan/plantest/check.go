@@ -23,8 +23,8 @@ import (
 // verdicts. With the policy Hold of StatefulSets, Check also demands that each deletion of a pod
 // has a resourceVersion.
 //
-// Check cannot find a missing rule, so a wrapper that does the wrong thing passes. State its purpose
-// in a Goal or a Step. Then switch the wrapper off, and see "rules" or "histories" fail.
+// Check cannot find a missing rule, so a wrapper that does the wrong thing passes. State its
+// purpose in a Goal or a Step. Then switch the wrapper off, and see "rules" or "histories" fail.
 func Check(t *testing.T, s Scope) {
 	t.Helper()
 	s.checkSetup(t)

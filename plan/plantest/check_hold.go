@@ -11,8 +11,8 @@ import (
 	"github.com/kubeplan/kubeplan/statefulset"
 )
 
-// withHoldPrecondition makes a plan fail if it could delete a pod whose hold the cache does not show
-// yet. Strict cannot demand that: it draws holds, also for tests that never use the policy.
+// withHoldPrecondition makes a plan fail if it could delete a pod whose hold the cache does not
+// show yet. Strict cannot demand that: it draws holds, also for tests that never use the policy.
 func (s Subject) withHoldPrecondition() Subject {
 	s.Kind = around(s.Kind, func(policy any, kind workloads.Kind) planFunc {
 		if kind.Name != "StatefulSet" {

@@ -61,7 +61,8 @@ func (a *readAudit) err() error {
 	return errors.Join(append(errs, a.foreignPod)...)
 }
 
-// observes reports whether a host lists a kind for a planner. The workload may be a custom resource.
+// observes reports whether a host lists a kind for a planner. The workload may be a custom
+// resource.
 func observes(kind workloads.Kind, workload plan.Object, name string) bool {
 	isName := func(known string) bool { return kinds.WithoutGroup(known) == kinds.WithoutGroup(name) }
 	if isName(kind.Name) || slices.ContainsFunc(kind.Observes, isName) || slices.ContainsFunc(kind.Optional, isName) {
@@ -96,7 +97,8 @@ func (a *readAudit) hideForeignPods(s Subject, at Snapshot) {
 		return outcomeOf(kind, at.Workload, short).differs(outcomeOf(kind, at.Workload, at.observed()))
 	}
 	if needsThem(kind) && !needsThem(builtIn) {
-		a.foreignPod = fmt.Errorf("a plan depends on the pods of other workloads, such as %s. A host may hide these pods or their changes: "+
+		a.foreignPod = fmt.Errorf("a plan depends on the pods of other workloads, such as %s. "+
+			"A host may hide these pods or their changes: "+
 			`add "Pod" to ObservesAll, or let the wrapper read only the pods of its workload`, foreign[0].GetName())
 	}
 }

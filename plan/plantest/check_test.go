@@ -140,7 +140,8 @@ func readingPodsOf(app string, observesAll ...string) plantest.Scope {
 	return wrappedScope(subject, warnsIf(hasPod), workloads.Kind{ObservesAll: observesAll})
 }
 
-// rebuildingDeletions has a wrapper that shows a policy, and loses the resourceVersions of deletions.
+// rebuildingDeletions has a wrapper that shows a policy, and loses the resourceVersions of
+// deletions.
 func rebuildingDeletions(policy statefulset.Policy, annotation string) plantest.Scope {
 	rebuilds := plannertest.Actions(func(action plan.Action) plan.Action {
 		if deletion, deletes := action.(plan.Delete); deletes {

@@ -36,7 +36,8 @@ func TestMissingObjects(t *testing.T) {
 	}{
 		{"Secret", secret, `secret "s" not found`},
 		{"ServiceAccount", account, `pods "x" is forbidden: error looking up service account default/robot: serviceaccount "robot" not found`},
-		{"ServiceAccount", deprecated, `pods "x" is forbidden: error looking up service account default/old: serviceaccount "old" not found`},
+		{"ServiceAccount", deprecated,
+			`pods "x" is forbidden: error looking up service account default/old: serviceaccount "old" not found`},
 		{"PriorityClass", class, `pods "x" is forbidden: no PriorityClass with name high was found`},
 		{"RuntimeClass", runtimeClass, `pods "x" is forbidden: pod rejected: RuntimeClass "gvisor" not found`},
 		{"ConfigMap", rootCA, ""},

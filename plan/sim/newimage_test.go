@@ -87,7 +87,8 @@ func TestNewImageAsRecorded(t *testing.T) {
 					c.Advance(15 * time.Second)
 				}
 				line := statusLine(moment.Pod)
-				// A real kubelet can report a backoff of the missing image for a second after its correction.
+				// A real kubelet can report a backoff of the missing image for a second after its
+				// correction.
 				isLate := recording.Name == "new-image-missing" && strings.Contains(line, "CrashLoopBackOff")
 				if isChange || want != nil && !isLate {
 					want = append(want, line)

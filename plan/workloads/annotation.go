@@ -38,10 +38,10 @@ import (
 //
 // Plan returns no error for an invalid annotation, because a typo must not stop the replacement of
 // lost pods. The plan then has a Warning event with the reason InvalidPolicy, and a Wait for a user
-// to fix the annotation. Until then, a rolling update of a Deployment keeps all pods at its stable revision, because
-// the typo may be in a partition. A StatefulSet holds all pods if the annotation mentions hold or
-// updateLast, and a ReplicaSet keeps all pods if it mentions keep. Both do the same if the
-// annotation contains "=" or "!", as most selectors do.
+// to fix the annotation. Until then, a rolling update of a Deployment keeps all pods at its stable
+// revision, because the typo may be in a partition. A StatefulSet holds all pods if the annotation
+// mentions hold or updateLast, and a ReplicaSet keeps all pods if it mentions keep. Both do the
+// same if the annotation contains "=" or "!", as most selectors do.
 const PolicyAnnotation = revisions.PolicyAnnotation
 
 // withAnnotation returns a Plan that gives the planner the policy of each workload, and that obeys

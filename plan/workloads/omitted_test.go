@@ -19,7 +19,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// This file leaves out each field of the observed objects, at each moment in the life of a workload.
+// This file leaves out each field of the observed objects, at each moment in the life of a
+// workload.
 
 const runningPods = "minReadySeconds: 2, selector: {matchLabels: {app: web}}, " +
 	"template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: web}]}}"

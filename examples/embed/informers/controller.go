@@ -81,8 +81,9 @@ func (c *controller) watch(factory informers.SharedInformerFactory) error {
 	return nil
 }
 
-// wake queues the workloads that a changed object may concern. For a child, these are all workloads.
-// That is always correct. With hundreds of workloads, follow the owner references instead.
+// wake queues the workloads that a changed object may concern. For a child, these are all
+// workloads. That is always correct. With hundreds of workloads, follow the owner references
+// instead.
 func (c *controller) wake(changed any) {
 	if deleted, isDeleted := changed.(cache.DeletedFinalStateUnknown); isDeleted {
 		changed = deleted.Obj

@@ -105,8 +105,8 @@ func run(ctx context.Context, config *rest.Config, namespace string, kinds ...wo
 	})
 }
 
-// whileLeading calls lead with a context that ends with the leadership. It lets the Lease expire and
-// does not release it, since a canceled request may still be on its way.
+// whileLeading calls lead with a context that ends with the leadership. It lets the Lease expire
+// and does not release it, since a canceled request may still be on its way.
 func whileLeading(ctx context.Context, clientset kubernetes.Interface, namespace string, lead func(context.Context)) error {
 	elected := make(chan context.Context, 1)
 	go leaderelection.RunOrDie(ctx, leaderelection.LeaderElectionConfig{

@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 )
 
-// imageAnnotation says for which image a Job migrates. A webhook may change the image in its template.
+// imageAnnotation says for which image a Job migrates. A webhook may change the image in its
+// template.
 const imageAnnotation = "example.com/image"
 
 // inputReconciler writes status.inputs. It never clears an input, so the workload stays as it is

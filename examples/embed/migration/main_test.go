@@ -113,8 +113,8 @@ func (s *scene) failAMigration() {
 	s.pods.Expect("failed migration", noChange)
 }
 
-// The reconciler returns early all the time: first for the failed migration, and then for the Secret.
-// These kubelets start a pod even without its Secret.
+// The reconciler returns early all the time: first for the failed migration, and then for the
+// Secret. These kubelets start a pod even without its Secret.
 func (s *scene) rotateAndDeleteTheSecret() {
 	s.kubectl(`patch secret shop -p '{"stringData": {"password": "rotated"}}'`)
 	s.pods.AwaitCreated(1)

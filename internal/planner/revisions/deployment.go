@@ -23,8 +23,8 @@ const (
 	RolloutAnnotation = "kubeplan.io/rollout"
 )
 
-// stoppedAnnotation is on the newest ReplicaSet of a custom resource that was scaled to 0. The module
-// plan/controllers sets it.
+// stoppedAnnotation is on the newest ReplicaSet of a custom resource that was scaled to 0. The
+// module plan/controllers sets it.
 const stoppedAnnotation = "kubeplan.io/stopped"
 
 // These conditions of a Deployment say that a policy has stopped its rollout.

@@ -90,7 +90,8 @@ func (h *Host) keepMetadata(obj, stored plan.Object) {
 			obj.SetFinalizers(append(obj.GetFinalizers(), finalizer))
 		}
 	}
-	if controller := metav1.GetControllerOf(stored); controller != nil && metav1.GetControllerOf(obj) == nil && h.mayAdopt(controller, obj) {
+	controller := metav1.GetControllerOf(stored)
+	if controller != nil && metav1.GetControllerOf(obj) == nil && h.mayAdopt(controller, obj) {
 		obj.SetOwnerReferences(append(obj.GetOwnerReferences(), *controller))
 	}
 }

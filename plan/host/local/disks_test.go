@@ -56,7 +56,8 @@ func disksOf(h *local.Host, pod *corev1.Pod) (disks map[string]*corev1.Persisten
 		if v.PersistentVolumeClaim == nil {
 			continue
 		}
-		claim, err := h.Store.Get(plan.Ref{Kind: "PersistentVolumeClaim", Namespace: pod.Namespace, Name: v.PersistentVolumeClaim.ClaimName})
+		name := v.PersistentVolumeClaim.ClaimName
+		claim, err := h.Store.Get(plan.Ref{Kind: "PersistentVolumeClaim", Namespace: pod.Namespace, Name: name})
 		if err != nil {
 			return nil, false
 		}

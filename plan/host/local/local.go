@@ -108,8 +108,8 @@ const maxRounds = 5_000
 // Settle plans all workloads and carries the plans out, until the store no longer changes. Call
 // Settle again when the store has changed. If wake is not zero, also call Settle at that time.
 //
-// A built-in planner runs only for the workloads whose objects have changed, or whose time has come.
-// A wrapper may read anything, so it runs for each workload in each call.
+// A built-in planner runs only for the workloads whose objects have changed, or whose time has
+// come. A wrapper may read anything, so it runs for each workload in each call.
 //
 // Settle also returns if the store still changes after 5,000 plans of each workload, for example
 // because a wrapper undoes what its planner has done. Then [Host.Record] gets a Warning event, and

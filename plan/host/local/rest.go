@@ -59,7 +59,8 @@ func ownKey(ref plan.Ref) indexKey {
 
 // isAtRest reports whether the next plan would repeat a result that needs no work of the host.
 func isAtRest(kind *workloads.Kind, observed workloads.Observed, result workloads.Result) bool {
-	// While a CronJob waits for its Job, it sets no Wake. But it reports each run that it leaves out.
+	// While a CronJob waits for its Job, it sets no Wake. But it reports each run that it leaves
+	// out.
 	hasEvents := len(result.Events) > 0 || kind.Name == "CronJob" && result.Wake.IsZero()
 	keepsInput := len(observed.Undone) == 0 && reflect.DeepEqual(observed.Memory, result.Memory)
 	return kind.IsBuiltIn() && result.Empty() && !hasEvents && keepsInput

@@ -56,7 +56,8 @@ func TestRestoreRefusesDamagedFiles(t *testing.T) {
 	m.apply(release("v1", 3)...)
 	saved := m.saved()
 	list := func(version string, items ...string) string {
-		return `{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":"` + version + `"},"items":[` + strings.Join(items, ",") + `]}`
+		return `{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":"` + version + `"},` +
+			`"items":[` + strings.Join(items, ",") + `]}`
 	}
 	node := func(meta string) string {
 		return `{"apiVersion":"v1","kind":"Node","metadata":{"name":"a",` + meta + `}}`

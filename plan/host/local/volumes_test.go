@@ -64,7 +64,8 @@ func TestRecipeForDisks(t *testing.T) {
 		m := &diskMachine{machine: newMachine(t), data: map[string]types.UID{}, open: map[string]types.UID{}}
 		random := rand.New(rand.NewPCG(seed, 0))
 		apply := func() {
-			m.apply(disk("a", ""), disk("b", "persistentVolumeReclaimPolicy: Delete"), disk("c", "claimRef: {namespace: east, name: data-db-0}"))
+			m.apply(disk("a", ""), disk("b", "persistentVolumeReclaimPolicy: Delete"),
+				disk("c", "claimRef: {namespace: east, name: data-db-0}"))
 			m.apply(database(oneOf(random, "east", "west"), "v1", random.IntN(3)))
 		}
 		remove := func() {

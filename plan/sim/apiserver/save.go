@@ -72,7 +72,8 @@ func restore(data []byte) (Server, error) {
 			return Server{}, fmt.Errorf("items[%d], %q: %w", i, plan.RefTo(obj), err)
 		}
 		if first, isTaken := places[obj.GetUID()]; isTaken {
-			return Server{}, fmt.Errorf("items[%d], %q: items[%d] has the same metadata.uid: use an unchanged file", i, plan.RefTo(obj), first)
+			return Server{}, fmt.Errorf("items[%d], %q: items[%d] has the same metadata.uid: use an unchanged file",
+				i, plan.RefTo(obj), first)
 		}
 		places[obj.GetUID()] = i
 	}

@@ -62,7 +62,8 @@ func checkEgressPolicies(s *state) (found finding.List) {
 }
 
 // withStoredPolicyTypes returns the manifest of a step. A NetworkPolicy keeps the policyTypes that
-// the API server has derived from its earlier rules. So without its egress rules, it denies all egress.
+// the API server has derived from its earlier rules. So without its egress rules, it denies all
+// egress.
 func withStoredPolicyTypes(step *release.Step) plan.Object {
 	if step.Ref.Kind != "NetworkPolicy" || kinds.IsCustom(step.Ref) || step.IsHook {
 		return step.Manifest

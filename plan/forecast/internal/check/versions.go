@@ -59,7 +59,8 @@ var (
 	shortDate = regexp.MustCompile(`\b0\d|^\d\d\.\d\d\.20\d\d$`)
 	// majorTag matches the images whose single number is a major version: well-known databases, and
 	// variants such as 15-alpine. Any other single number may count builds.
-	majorTag = regexp.MustCompile(`^(postgres|postgresql|postgis|mysql|mariadb|mongo|mongodb|redis|valkey|rabbitmq|cassandra|neo4j|solr):|` +
+	majorTag = regexp.MustCompile(`^(postgres|postgresql|postgis|mysql|mariadb|mongo|mongodb|` +
+		`redis|valkey|rabbitmq|cassandra|neo4j|solr):|` +
 		`:pg|:\d+-(alpine|slim|debian|ubuntu|bullseye|bookworm|trixie|apache|fpm)`)
 )
 

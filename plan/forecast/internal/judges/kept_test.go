@@ -10,7 +10,8 @@ import (
 	"github.com/kubeplan/kubeplan/internal/reasons"
 )
 
-// testKeptFields judges one change that drops fields which the cluster may keep. Few draws have one.
+// testKeptFields judges one change that drops fields which the cluster may keep. Few draws have
+// one.
 func testKeptFields(t *trial) {
 	t.draw, t.counts = &draw{namespace: t.judge.name + "-kept"}, &counts{of: map[string]int{}}
 	add := func(s shape, knob, old, next string) {
