@@ -13,7 +13,8 @@ import (
 // TestCompletion asks as the shells and kubectl do, with the scripts that the program prints.
 func TestCompletion(t *testing.T) {
 	bin := t.TempDir()
-	if output, err := exec.Command("go", "build", "-o", bin, "../../cmd/kubectl-kubeplan").CombinedOutput(); err != nil {
+	build := exec.Command("go", "build", "-ldflags=-s", "-o", bin, "../../cmd/kubectl-kubeplan") // -s links faster
+	if output, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
 	for name, script := range map[string]string{

@@ -40,7 +40,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"runtime/debug"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -71,8 +70,7 @@ func Main(m *testing.M) {
 		_ = seed.Set(fmt.Sprint(rand.Uint32())) // a Runner repeats its run after a failure
 		fmt.Printf("-rapid.seed=%s\n", seed)
 	}
-	debug.SetGCPercent(400) // the heap is small, so the default spends much CPU on collections
-	os.Exit(m.Run())
+	testsize.Main(m)
 }
 
 // Subjects are the built-in planners, by name.

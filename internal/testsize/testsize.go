@@ -13,6 +13,7 @@ package testsize
 
 import (
 	"os"
+	"runtime/debug"
 	"slices"
 	"testing"
 )
@@ -47,4 +48,11 @@ func SkipIfQuick(t *testing.T) {
 	if !IsFull() {
 		t.Skipf("it is slow: set %s=1", variable)
 	}
+}
+
+// Main runs the tests of a package that simulates clusters. Their heap is small, so the garbage
+// collector would otherwise take a third of their CPU time.
+func Main(m *testing.M) {
+	debug.SetGCPercent(400)
+	os.Exit(m.Run())
 }

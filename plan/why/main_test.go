@@ -1,11 +1,9 @@
 package why_test
 
 import (
-	"runtime/debug"
 	"testing"
+
+	"github.com/kubeplan/kubeplan/internal/testsize"
 )
 
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // the heap is small, so the default spends much CPU on collections
-	m.Run()
-}
+func TestMain(m *testing.M) { testsize.Main(m) }

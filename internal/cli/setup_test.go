@@ -1,0 +1,9 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/kubeplan/kubeplan/internal/testsize"
+)
+
+func TestMain(m *testing.M) { testsize.Main(m) }
