@@ -49,13 +49,29 @@ func (m *member) inZone(workload plan.Object, zone *time.Location) plan.Object {
 	return cronJob
 }
 
+// asStored gives a handwritten CronJob the metadata of a new one. Without a creationTimestamp it
+// would never run, and without a generation it would seem unchanged. Other objects stay as they
+// are.
+func asStored(obj plan.Object, now time.Time) plan.Object {
+	cronJob, ok := obj.(*batchv1.CronJob)
+	if !ok {
+		return obj
+	}
+	cronJob = cronJob.DeepCopy()
+	cronJob.Generation = max(cronJob.Generation, 1)
+	if cronJob.CreationTimestamp.IsZero() {
+		cronJob.CreationTimestamp.Time = now
+	}
+	return cronJob
+}
+
 // playRuns waits for the next runs of a CronJob. The runs that are active now come first. It stops
 // if a run does not end, since that run may hold back all others. Before is the CronJob before the
 // change, nil if it is new.
 func (m *member) playRuns(s *scene, before, cronJob *batchv1.CronJob) {
 	cluster := s.cluster
 	m.IsRescheduled = before != nil && before.Spec.Schedule != cronJob.Spec.Schedule
-	m.KeepsSpec = before != nil && before.Generation == cronJob.Generation
+	m.KeepsSpec = before != nil && max(before.Generation, 1) == cronJob.Generation // see asStored
 	m.Zone, m.Runs = time.UTC, []timeline.Run{}
 	if zone, err := time.LoadLocation(cronjob.TimeZone(cronJob)); err == nil {
 		m.Zone = zone // UTC if the name is empty

@@ -142,7 +142,7 @@ func (s *scene) load(all []plan.Object) error {
 	for _, obj := range all {
 		if key := world.KeyOf(obj); !s.isLoaded[key] {
 			s.isLoaded[key] = true
-			if err := s.cluster.Load(obj); err != nil {
+			if err := s.cluster.Load(asStored(obj, s.cluster.Now())); err != nil {
 				return err
 			}
 		}
