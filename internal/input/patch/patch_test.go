@@ -2,6 +2,7 @@ package patch_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -83,5 +84,29 @@ func TestApplyCustom(t *testing.T) {
 	got := decode(t, applied).(*unstructured.Unstructured).Object["spec"]
 	if want := "map[maxUnavailable:1 selector:map[matchLabels:map[app:web tier:front]] unhealthyPodEvictionPolicy:AlwaysAllow]"; fmt.Sprint(got) != want {
 		t.Errorf("got  %v\nwant %s", got, want)
+	}
+}
+
+// The order matters for init containers, and for a variable that refers to another one.
+func TestServerSideKeepsThePlaceOfForeignItems(t *testing.T) {
+	withVariables := func(names string) []byte {
+		var variables []string
+		for _, name := range strings.Fields(names) {
+			variables = append(variables, "{name: "+name+"}")
+		}
+		return deployment(t, "{template: {spec: {containers: [{name: app, env: ["+strings.Join(variables, ", ")+"]}]}}}")
+	}
+	for _, test := range []struct{ stored, last, manifest, want string }{
+		{stored: "DEBUG A", last: "A", manifest: "B A", want: "DEBUG B A"},
+		{stored: "A DEBUG", last: "A", manifest: "B A C", want: "B A DEBUG C"},
+		{stored: "A DEBUG", last: "A", manifest: "B", want: "DEBUG B"},
+		{stored: "A DEBUG B", last: "A B", manifest: "B A", want: "DEBUG B A"},
+		{stored: "A B", last: "A B", manifest: "C B A", want: "C B A"},
+		{stored: "A", last: "A", manifest: "B A B", want: "B A B"},
+	} {
+		applied, err := patch.ServerSide(decode(t, withVariables(test.stored)), withVariables(test.last), withVariables(test.manifest))
+		if err != nil || !equality.Semantic.DeepEqual(decode(t, applied), decode(t, withVariables(test.want))) {
+			t.Errorf("%+v: got %s (%v)", test, applied, err)
+		}
 	}
 }
