@@ -214,10 +214,18 @@ func TestOwners(t *testing.T) {
 	}
 	own := settings("own", "uid: a, "+marks+"shop}, "+managed("helm", "Apply", ""), "info")
 	const level = "'f:data': {'f:level': {}}"
+	const stamp = "'f:metadata': {'f:annotations': {'f:meta.helm.sh/release-name': {}}}"
+	markedBy := func(manager, operation, release string) string {
+		return settings("flags", "uid: b, "+marks+release+"}, "+managed(manager, operation, stamp), "info")
+	}
 	for _, test := range []struct{ name, tool, live, findings string }{
 		{"made by hand", "helm", settings("flags", "uid: b", "info"), "refusal ObjectExists ConfigMap flags"},
 		{"of another release", "helm", settings("flags", "uid: b, "+marks+"other}", "info"), "refusal ObjectExists ConfigMap flags"},
 		{"of this release", "helm", settings("flags", "uid: b, "+marks+"shop}", "info"), ""},
+		{"adopted from Helm", "helm,take-ownership", markedBy("helm", "Apply", "other"), ""},
+		{"adopted from a backup", "helm,take-ownership", markedBy("velero", "Update", "other"), "warning RefusedByTool ConfigMap flags"},
+		{"from a backup of this release", "helm,take-ownership", markedBy("velero", "Update", "shop"), ""},
+		{"adopted by force", "helm,take-ownership,force-conflicts", markedBy("velero", "Update", "other"), ""},
 		{"edited by hand", "helm", settings("flags", "uid: b, "+marks+"shop}, "+managed("kubectl-edit", "Update", level), "info"),
 			"refusal FieldConflict ConfigMap flags"},
 		{"to the same value", "helm", settings("flags", "uid: b, "+marks+"shop}, "+managed("kubectl-edit", "Update", level), "debug"), ""},

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/internal/input/patch"
 )
 
 const (
@@ -57,6 +59,8 @@ func (helm) configure(s *Step, r *Release) {
 		s.comesFirst = true
 	case s.Tool.refusesForeign:
 		r.checkOwner(s)
+	case s.Live != nil && s.Previous == nil && s.Manager != "" && !s.ForcesConflicts:
+		r.checkMarks(s)
 	}
 	switch {
 	case s.Ref.Name != "":
@@ -90,6 +94,19 @@ func (r *Release) checkOwner(s *Step) {
 	case isDefinition(s.Ref) && s.folder != templates: // Helm does not mark those of crds/
 	default: // a dump may have lost the marks of all objects
 		s.MustBeNew = r.knowsPrevious || isOwnKnown || len(s.Live.GetManagedFields()) > 0
+	}
+}
+
+// checkMarks finds an adopted object whose marks belong to another field manager. Helm adds its own
+// marks to each manifest. The input may not show their values.
+func (r *Release) checkMarks(s *Step) {
+	marks := map[string]any{"metadata": map[string]any{
+		"labels":      map[string]any{managedBy: "Helm"},
+		"annotations": map[string]any{helmName: r.stamp(helmName), helmNamespace: r.stamp(helmNamespace)},
+	}}
+	if conflicts := patch.Conflicts(s.Live, s.isOwn, marks, nil); len(conflicts) > 0 {
+		s.Doubt = "the field manager " + conflicts[0].Manager + " owns " + strings.TrimPrefix(conflicts[0].Path, ".") +
+			". If Helm has to change that field to adopt the object, it needs --force-conflicts"
 	}
 }
 
