@@ -15,7 +15,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/play"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/timeline"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // apply writes a batch of objects and deletes others. The objects that are no workloads come first.
@@ -149,20 +148,11 @@ func (p *applier) prepare(step *release.Step) *play.Write {
 		p.Refusals = append(p.Refusals, Refusal{Step: step, Message: err.Error()})
 		return nil
 	}
-	if objects.IsWorkload(w.Object) {
-		mirrorAccount(&workloads.Template(w.Object).Spec)
-		if p.IsBase {
-			setDefaults(w.Object)
-		}
+	play.MirrorAccount(w.Object)
+	if p.IsBase && objects.IsWorkload(w.Object) {
+		setDefaults(w.Object)
 	}
 	return w
-}
-
-// mirrorAccount writes the ServiceAccount into both of its fields, as the API server does. If a
-// later manifest drops one field, the other one brings the name back.
-func mirrorAccount(pod *corev1.PodSpec) {
-	name := cmp.Or(pod.ServiceAccountName, pod.DeprecatedServiceAccount)
-	pod.ServiceAccountName, pod.DeprecatedServiceAccount = name, name
 }
 
 func isInvalidAtFirst(step *release.Step) bool {

@@ -26,6 +26,15 @@ func testKeptFields(t *trial) {
 	add(deployment("deprecated"), "account", "serviceAccount: cloud,", "serviceAccount: other,")
 	add(deployment("both"), "account", "serviceAccountName: cloud, serviceAccount: cloud,", "")
 	add(deployment("advised"), "account", "serviceAccountName: cloud,", "serviceAccountName: default,")
+	if t.judge.name == "flux" { // the new selector makes it create the Deployment again
+		forced := func(app string) []*unstructured.Unstructured {
+			s := deployment(app)
+			s.name = "forced"
+			knobs := map[string]string{"account": "serviceAccountName: cloud,", "note": "kustomize.toolkit.fluxcd.io/force: enabled,"}
+			return t.render([]variant{{s, knobs}})
+		}
+		t.old, t.next = append(t.old, forced("old")...), append(t.next, forced("new")...)
+	}
 	add(shape{name: "settings", apiVersion: "v1", kind: "ConfigMap"}, "note", "note: a,", "")
 	policy := shape{name: "all", apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", text: "spec: {$egress podSelector: {}}"}
 	add(policy, "egress", "egress: [{}],", "")

@@ -98,6 +98,7 @@ func (s *scene) write(w *Write) plan.Object {
 		w.IsRecreated = w.IsForced && w.Refusal != nil && !apierrors.IsForbidden(w.Refusal)
 		if w.IsRecreated {
 			obj, _ = release.Decode(w.Manifest) // it was decoded before
+			MirrorAccount(obj)
 		}
 	}
 	if live != nil && w.IsRecreated {
@@ -115,6 +116,16 @@ func (s *scene) write(w *Write) plan.Object {
 		}
 	}
 	return stored
+}
+
+// MirrorAccount writes the ServiceAccount of a workload into both of its fields, as the API server
+// does. If a later manifest drops one field, the other one brings the name back.
+func MirrorAccount(obj plan.Object) {
+	if objects.IsWorkload(obj) {
+		pod := &workloads.Template(obj).Spec
+		name := cmp.Or(pod.ServiceAccountName, pod.DeprecatedServiceAccount)
+		pod.ServiceAccountName, pod.DeprecatedServiceAccount = name, name
+	}
 }
 
 // RefusalOf returns the error with which an API server refuses an object, or nil. before is the
