@@ -4,6 +4,7 @@ package kubelets
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -198,9 +199,12 @@ var podScenes = map[string]podScene{
 		words: "The server gets a new image while it waits for its back-off.",
 		spec:  crashingPod,
 		play: func(r *recorder) {
-			r.untilReported("back-off 40s")
+			// The kubelet does not report each short back-off, so a later one has to do.
+			r.untilReported(`"restartCount":3`)
+			r.untilReported("CrashLoopBackOff")
+			restarts := r.lastPod().Status.ContainerStatuses[0].RestartCount
 			r.setImage("app=busybox:2")
-			r.untilReported(`"restartCount":5`)
+			r.untilReported(fmt.Sprintf(`"restartCount":%d`, restarts+2))
 		},
 	},
 	"new-image-never-restarts": {
