@@ -16,7 +16,8 @@ func FuzzPlan(f *testing.F) {
 		f.Add(file)
 	}
 	for _, odd := range []string{"", "---", "...", "%", "%YAML 1.2\n---\na: 1\n", "\uFEFF{}", "null", "{}{}", "--- {a: b}", "[[[[", "kind: List\nitems: [{kind: List}]",
-		`{"kind":"List","items":{}}`, `{"kind":"PodList","apiVersion":"v1","items":[{}]}`, `{"apiVersion":"a/b","kind":"C","metadata":"m"}`} {
+		`{"kind":"List","items":{}}`, `{"kind":"PodList","apiVersion":"v1","items":[{}]}`, `{"apiVersion":"a/b","kind":"C","metadata":"m"}`,
+		"apiVersion: apps/\nkind: 0A"} {
 		f.Add([]byte(odd))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
@@ -24,8 +25,8 @@ func FuzzPlan(f *testing.F) {
 			p, stdout, stderr := newProgram(string(data))
 			status := p.run([]string{"plan", "-o", format})
 			errors := strings.Count(stderr.String(), "kubeplan: ")
-			if stderr.String() == "kubeplan: there is no workload in the input\n" {
-				errors = 0
+			if strings.HasSuffix(stderr.String(), "kubeplan: there is no workload in the input\n") {
+				errors-- // it is a remark, and may follow a warning
 			}
 			if format == "json" {
 				for line := range strings.Lines(stdout.String()) {

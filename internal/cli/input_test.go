@@ -86,6 +86,8 @@ func TestForms(t *testing.T) {
 		{"an empty file", map[string]string{"a": "\n"}, "why --from a", exitError, "a contains no objects"},
 		{"an empty folder", map[string]string{"a/notes.txt": "x"}, "why --from a", exitError, "the folder contains no .yaml or .json file"},
 		{"a kind in lower case", map[string]string{"a": strings.Replace(webManifest, "ReplicaSet", "replicaSet", 1)}, "why --from a", exitError, `unknown kind "replicaSet" of apps/v1: write ReplicaSet`},
+		{"an unknown kind of an unknown version", map[string]string{"a": "{apiVersion: apps/v2, kind: Web, metadata: {name: web}}"},
+			"why --from a", exitError, `unknown kind "Web" of apps/v2: write the apiVersion apps/v1`},
 		{"a template", map[string]string{"a": strings.Replace(webManifest, "{name: web}", "{name: {{ .Release.Name }}}", 1)}, "plan a", exitFound, `give the output of "helm template"`},
 		{"a table", map[string]string{"a": "NAMESPACE   NAME   READY\nshop   web   1/1\n"}, "why --from a", exitError, `the table of "kubectl get"`},
 		{"a description", map[string]string{"a": "Name:         web\nNamespace:    shop\n"}, "why --from a", exitError, `the output of "kubectl describe"`},

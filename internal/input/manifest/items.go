@@ -63,7 +63,11 @@ func rightKinds(ref plan.Ref) []string {
 }
 
 func (i Item) unknownKind() error {
-	return fmt.Errorf("unknown kind %q of %s: write %s", i.Ref.Kind, i.Ref.APIVersion, strings.Join(rightKinds(i.Ref), ", "))
+	right := strings.Join(rightKinds(i.Ref), ", ")
+	if right == "" { // the group has no such version
+		right = "the apiVersion " + kinds.Group(i.Ref.APIVersion) + "/v1"
+	}
+	return fmt.Errorf("unknown kind %q of %s: write %s", i.Ref.Kind, i.Ref.APIVersion, right)
 }
 
 // header is what is read of an object before its kind is known.
