@@ -260,11 +260,14 @@ func knownVersion(t metav1.TypeMeta) error {
 	if !kind.Has(kinds.Exact) || t.Kind == "Event" { // events have two versions
 		return nil
 	}
-	served := kind.APIVersion
-	if t.APIVersion == "" || t.APIVersion == served || !IsOurGroup(t.APIVersion) {
+	if t.APIVersion == "" || t.APIVersion == kind.APIVersion || !IsOurGroup(t.APIVersion) {
 		return nil
 	}
-	return field.Invalid(field.NewPath("apiVersion"), t.APIVersion, fmt.Sprintf("write %q for a %s", served, t.Kind))
+	return wrongVersion(t.APIVersion, kind)
+}
+
+func wrongVersion(apiVersion string, kind kinds.Kind) error {
+	return field.Invalid(field.NewPath("apiVersion"), apiVersion, fmt.Sprintf("write %q for a %s", kind.APIVersion, kind.Name))
 }
 
 // IsOurGroup reports whether an apiVersion is of a group in which our kinds are, or were.
