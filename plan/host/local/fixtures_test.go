@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -117,6 +119,51 @@ func podsOf(app, image string) string {
 func disk(name, more string) string {
 	return manifest("v1", "PersistentVolume", "name: "+name,
 		"capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /"+name+"}, "+more)
+}
+
+func inPhase(phase, manifest string) string {
+	return strings.Replace(manifest, "spec:", "status: {phase: "+phase+"}, spec:", 1)
+}
+
+// mounting gives the pods of a manifest the volume "data".
+func mounting(claim, manifest string) string {
+	return strings.Replace(manifest, "containers:", "volumes: [{name: data, persistentVolumeClaim: {claimName: "+claim+"}}], containers:", 1)
+}
+
+func claimFor(name, volume string) string {
+	return manifest("v1", "PersistentVolumeClaim", "name: "+name, fmt.Sprintf("%s, volumeName: %q", oneGi, volume))
+}
+
+func podWith(name, claim string) string {
+	return mounting(claim, manifest("v1", "Pod", "name: "+name, "containers: [{name: main, image: app}]"))
+}
+
+func fileWith(manifests ...string) *fstest.MapFile {
+	return &fstest.MapFile{Data: []byte(strings.Join(manifests, "\n---\n"))}
+}
+
+// get returns a copy of an object of the namespace default.
+func get[T plan.Object](m *machine, name string) T {
+	m.t.Helper()
+	obj, err := m.Store.Get(plan.Ref{Kind: objects.KindOf[T](), Name: name})
+	m.must(nil, err)
+	return obj.DeepCopyObject().(T)
+}
+
+func (m *machine) deleteClaim(name string) {
+	m.remove(get[*corev1.PersistentVolumeClaim](m, name), metav1.DeletePropagationBackground)
+}
+
+// setClaimRef hands the data of a volume over, as the manual says.
+func (m *machine) setClaimRef(name, namespace, claim string) {
+	volume := get[*corev1.PersistentVolume](m, name)
+	volume.Spec.ClaimRef = &corev1.ObjectReference{Namespace: namespace, Name: claim}
+	m.must(m.Store.Update(volume))
+}
+
+// says reports whether an error has a text. Only nil has the empty text.
+func says(err error, text string) bool {
+	return (err == nil) == (text == "") && strings.Contains(fmt.Sprint(err), text)
 }
 
 // database is a StatefulSet that binds its claims, and deletes them with its pods.

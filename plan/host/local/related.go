@@ -23,7 +23,7 @@ func (r *reader) read(key indexKey) []string {
 // isIndexed reports whether a planner needs only the related objects of a kind. To choose a volume,
 // it needs all claims.
 func (r *reader) isIndexed(kind string) bool {
-	return indexedKinds[kind] != "" && (kind != claimKind || len(r.store.List("PersistentVolume", "")) == 0)
+	return indexedKinds[kind] != "" && (kind != claimKind || len(r.store.List(volumeKind, "")) == 0)
 }
 
 // related returns the objects that a workload controls or may adopt, and those that may have a name
