@@ -120,7 +120,9 @@ func TestRollout(t *testing.T) {
 }
 
 func TestKilledProcess(t *testing.T) {
-	m := started(t, web("v1"))
+	deployment := web("v1")
+	deployment.Spec.Template.Spec.RestartPolicy = "" // as in most manifests
+	m := started(t, deployment)
 	service := httptest.NewServer(m)
 	defer service.Close()
 	awaitRollout(t, m)
@@ -139,6 +141,11 @@ func TestKilledProcess(t *testing.T) {
 		})
 	})
 	awaitRollout(t, m)
+	m.change(func() {
+		if pods := m.host.Store.List("Pod", ""); len(pods) != 3 {
+			t.Errorf("%d pods exist, so the failed one is left", len(pods))
+		}
+	})
 }
 
 // Only the timer can start the Job: nothing else happens meanwhile.
