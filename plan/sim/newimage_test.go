@@ -126,3 +126,25 @@ func TestNewImageOfLoadedPod(t *testing.T) {
 		expectAfter(2*time.Second, updated)
 	}
 }
+
+func TestNewImageThatMayNotBePulled(t *testing.T) {
+	c := sim.New(sim.Options{Nodes: 1, RestartOnNewImage: true})
+	c.SetImage("app:2", components.Behavior{Missing: true})
+	pod := simtest.Pod("app")
+	pod.Spec.Containers[0].ImagePullPolicy = corev1.PullNever
+	simtest.Create(t, c, pod)
+	c.Advance(time.Minute)
+
+	updateInPlace(t, c, "*=app:2")
+	for _, d := range []time.Duration{5 * time.Second, time.Hour} {
+		c.Advance(d)
+		if got := statusLine(simtest.Get[*corev1.Pod](t, c, "app")); !strings.Contains(got, "ErrImageNeverPull") {
+			t.Errorf("after %s: %s", d, got)
+		}
+	}
+	updateInPlace(t, c, "*=app:3")
+	c.Advance(time.Minute)
+	if pod := simtest.Get[*corev1.Pod](t, c, "app"); !pods.IsReady(pod) {
+		t.Errorf("after the correction: %s", statusLine(pod))
+	}
+}

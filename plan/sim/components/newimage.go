@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 )
 
@@ -78,7 +80,8 @@ func (c container) awaitsNewImage() bool {
 }
 
 // replace stops the old container, and starts the new one without a backoff. While a real kubelet
-// stops and pulls, it reports nothing: the pod stays ready, and its status has the old image.
+// stops and pulls, the status keeps the old image. The simulated pod also stays ready meanwhile. A
+// real pod can become unready, because its readiness probe goes on and may fail.
 func (k *Kubelets) replace(c container, old, image string, now time.Time) (next time.Time, hasStarted bool) {
 	if !c.awaitsNewImage() {
 		stops, code := k.stopOld(c, old, now)
@@ -95,6 +98,8 @@ func (k *Kubelets) replace(c container, old, image string, now time.Time) (next 
 	switch {
 	case c.behavior.Waiting != nil:
 		c.State = waiting(c.behavior.Waiting.Reason, c.behavior.Waiting.Message)
+	case c.behavior.Missing && pods.Container(c.pod, c.Name).ImagePullPolicy == corev1.PullNever:
+		c.State = neverPull(image)
 	case c.behavior.Missing && now.Before(backsOff):
 		c.State, next = pullError(image), backsOff
 	case c.behavior.Missing:
