@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
@@ -24,10 +25,11 @@ import (
 // So the finding is certain only if the main port of the Service is affected, and, for a number,
 // if a container declares a port that no Service uses.
 func (s Path) WhyWrongPort() (found *finding.Finding, isCertain bool) {
+	behind := generic.Filter(s.Behind, func(b Backend) bool { return b.GetDeletionTimestamp() == nil })
 	for i, port := range s.Spec.Ports {
-		lacking := generic.Filter(s.Behind, func(b Backend) bool { return s.lacks(port, b) })
+		lacking := generic.Filter(behind, func(b Backend) bool { return s.lacks(port, b) })
 		isNamed := port.TargetPort.Type == intstr.String
-		if len(lacking) == 0 || isNamed && len(lacking) < len(s.Behind) { // pods without the name get no traffic
+		if len(lacking) == 0 || isNamed && len(lacking) < len(behind) { // pods without the name get no traffic
 			continue
 		}
 		b := lacking[0]
@@ -47,7 +49,7 @@ func (s Path) WhyWrongPort() (found *finding.Finding, isCertain bool) {
 			found.Guess = true
 			found.Detail = fmt.Sprintf("connections to port %d fail, unless a container listens on %s without declaring it", port.Port, shown)
 		}
-		if len(lacking) < len(s.Behind) {
+		if len(lacking) < len(behind) {
 			found.Cause = fmt.Sprintf("the Service also selects %s, where no container declares targetPort %s",
 				b, shown)
 			return found, false
@@ -126,8 +128,12 @@ func (s Path) lacks(port corev1.ServicePort, b Backend) bool {
 	if endpoints.IsHeadless(s.Service) && port.TargetPort.Type == intstr.Int {
 		return false
 	}
+	selected := b.selectedBy(s.Service)
+	if staying := generic.Filter(selected, pods.IsActive); len(staying) > 0 {
+		selected = staying // a terminating pod says nothing about its successors
+	}
 	return lacksPort(port, &b.template.Spec) &&
-		!slices.ContainsFunc(b.selectedBy(s.Service), func(pod *corev1.Pod) bool { return !lacksPort(port, &pod.Spec) })
+		!slices.ContainsFunc(selected, func(pod *corev1.Pod) bool { return !lacksPort(port, &pod.Spec) })
 }
 
 // lacksPort reports whether a pod seems to lack the target of a port of a Service. A pod that

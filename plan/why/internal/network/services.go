@@ -201,6 +201,13 @@ func (s Path) whyNoneServes(ready int, impact string) *finding.Finding {
 		cause.Subject, cause.Statement, cause.Impact = ref, words.Sentences(lacks, cause.Statement), impact
 		cause.Steps = append([]finding.Step{{Object: ref, State: state}}, cause.Steps...)
 		return cause
+	case slices.ContainsFunc(generic.Filter(s.Selected, pods.IsActive), pods.IsReady):
+		// Only a template, or a pod that does not serve, has the named port.
+		return &finding.Finding{
+			Reason: reasons.TargetPortNotFound,
+			Cause:  name + " has no endpoints, because no ready pod that it selects declares its targetPort",
+			Fixes:  fix.Look(s.Namespace, "describe %s", name),
+		}
 	case objects.Replicas(b.Object) == 0:
 		return &finding.Finding{
 			Reason: reasons.ScaledToZero,
