@@ -28,9 +28,9 @@ import (
 // attention.
 func (o Options) ExplainAll(cluster *snapshot.Cluster, namespace string) (answers []Answer) {
 	inquiry := o.inquiry(cluster)
-	all := cluster.List("", namespace)
+	all := inquiry.List("", namespace)
 	if namespace != "" {
-		all = append(slices.Clip(all), cluster.List("Node", "")...)
+		all = append(slices.Clip(all), inquiry.List("Node", "")...)
 	}
 	found := explainWorkloads(inquiry, all)
 	for _, f := range slices.Concat(found, explainOthers(inquiry, all, found), signs.Unsaved(inquiry, namespace)) {

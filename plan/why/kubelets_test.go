@@ -349,3 +349,75 @@ func TestRejectedPod(t *testing.T) {
 		}
 	}
 }
+
+func TestProbeWithHost(t *testing.T) {
+	refused := warningYAML("Unhealthy", "Readiness probe failed: dial tcp 127.0.0.1:80: connect: connection refused", 0)
+	const local = "readinessProbe: {httpGet: {port: 80, host: localhost}},"
+	for name, c := range map[string]kubeletCase{
+		"HTTP":        {container: local, says: "^Stuck.*to the node", never: "othing listens"},
+		"TCP":         {container: "readinessProbe: {tcpSocket: {port: 80, host: 127.0.0.1}},", says: "^Stuck.*to the node"},
+		"a server":    {container: "readinessProbe: {tcpSocket: {port: 80, host: db}},", says: "(?s)^On its way.*host db", never: "pod IP"},
+		"hostNetwork": {pod: "hostNetwork: true,", container: local, says: "^On its way", never: "sets host"},
+		"hostPort":    {container: local + "ports: [{containerPort: 80, hostPort: 80}],", says: "^On its way", never: "sets host"},
+	} {
+		c.age, c.status, c.others = 3, neverReady(3), []string{refused}
+		t.Run(name, c.check)
+	}
+	t.Run("liveness", kubeletCase{
+		age: 9, container: strings.Replace(local, "readiness", "liveness", 1), status: crashing(137, ""),
+		others: []string{strings.Replace(refused, "Readiness", "Liveness", 1)},
+		says:   "(?s)^Stuck.*to the node", never: "othing listens|startupProbe",
+	}.check)
+}
+
+// These probes may pass later, although something is not found.
+func TestProbeThatHasItsProgram(t *testing.T) {
+	for _, output := range []string{
+		"sh: curl: not found\nwget: can't connect to remote host: Connection refused",
+		"cat: /tmp/ready: No such file or directory",
+		"bash: line 1: /tmp/ready: No such file or directory",
+		"error: 404: index: not found",
+		"refresh: leader: not found",
+	} {
+		t.Run(output, kubeletCase{
+			age: 3, container: "readinessProbe: {exec: {command: [check]}},", status: neverReady(3),
+			others: []string{warningYAML("Unhealthy", "Readiness probe failed: "+output, 0)},
+			says:   "^On its way", never: "no executable",
+		}.check)
+	}
+}
+
+func TestValueOfVariableIsNotShown(t *testing.T) {
+	const runc = `runc create failed: environment variable value can't contain null(\x00): ` +
+		`"TOKEN=hunter\x00\": exec format error: hunter": unknown`
+	const says = "variable TOKEN of (init )?container.* has a binary value"
+	for runtime, message := range map[string]string{"containerd": runc, "CRI-O": fmt.Sprintf("level=error msg=%q", runc)} {
+		waiting := fmt.Sprintf("state: {waiting: {reason: RunContainerError, message: %q}}", message)
+		asStartError := strings.NewReplacer("exitCode", fmt.Sprintf("reason: StartError, message: %q, exitCode", message)).Replace
+		event := []string{eventYAML("Pod/web", "Warning Failed", "Error: "+message, 9, 5, 0)}
+		for name, c := range map[string]kubeletCase{
+			"waiting":    {status: "phase: Pending, containerStatuses: [{name: app, " + waiting + "}]", says: says},
+			"last state": {status: asStartError(crashing(128, "")), says: says},
+			"event":      {status: crashing(1, ""), others: event, says: says},
+			"init container": {
+				pod:    "initContainers: [{name: first, image: a}],",
+				status: "phase: Pending, initContainerStatuses: [{name: first, " + waiting + "}]", says: says,
+			},
+			"ready again": {status: asStartError(readyFor(1, lastRun(128, 2))), others: event, says: "TOKEN"},
+		} {
+			c.age, c.never = 9, "hunter|on this node"
+			t.Run(runtime+"/"+name, c.check)
+		}
+
+		cluster, err := snapshot.Read([]byte("# YAML\n" + resourceYAML(fmt.Sprintf("{type: Ready, status: 'False', message: %q}", message))))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if all := fmt.Sprint(Options{}.ExplainAll(cluster, "")); !strings.Contains(all, "TOKEN") || strings.Contains(all, "hunter") {
+			t.Errorf("an operator has copied the message: %s", all)
+		}
+		if !strings.Contains(fmt.Sprint(cluster.List("", "")[0]), "hunter") {
+			t.Error("the object of the caller has changed")
+		}
+	}
+}

@@ -86,6 +86,7 @@ type Cluster struct {
 }
 
 func NewCluster(cluster *snapshot.Cluster, settings Settings) *Cluster {
+	cluster = redacted(cluster)
 	c := &Cluster{Cluster: cluster, Settings: settings, memos: map[any]any{}}
 	c.Scheduling = sync.OnceValue(func() *scheduling.Cluster { return scheduling.New(cluster, c.Lists) })
 	c.Owned = sync.OnceValue(func() map[types.UID][]plan.Object {
