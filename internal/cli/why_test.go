@@ -250,3 +250,21 @@ func TestWhyFailureLoops(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyWithOnlyReadyPods(t *testing.T) {
+	const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: db-0, uid: pod, ownerReferences: [%s]}
+spec: {nodeName: n1, containers: [{name: db, image: db}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}`
+	for owner, want := range map[string]string{
+		"{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}":     "not checked: sts/db",
+		"{apiVersion: example.com/v1, kind: Database, name: db, uid: db, controller: true}": "only pods",
+		"": "only pods",
+	} {
+		p, stdout, stderr := newProgram(fmt.Sprintf(pod, owner))
+		if status := p.run(strings.Fields("why --from -")); status != exitOK || !strings.Contains(stdout.String(), want) {
+			t.Errorf("want %q, got exit %d\n%s%s", want, status, stdout, stderr)
+		}
+	}
+}
