@@ -25,9 +25,9 @@ type Change struct {
 	// Previous are the manifests of the last release, if they are known. They tell which fields and
 	// which objects the change removes.
 	Previous []plan.Object
-	// ApplyWith is a value of the flag --apply-with, such as "kubectl", "argocd" or "helm4,wait":
-	// see docs/preview.md. If it is empty, labels, annotations and field managers decide, and
-	// nothing is pruned.
+	// ApplyWith is a value of the flag --apply-with, such as "kubectl", "argocd" or "helm4,wait".
+	// If it is empty, labels, annotations and field managers decide, and nothing is pruned. See
+	// https://github.com/kubeplan/kubeplan/blob/main/docs/preview.md#how-the-change-is-applied.
 	ApplyWith string
 
 	// Stored and Refused are the answers of an API server to a dry run of the manifests: the

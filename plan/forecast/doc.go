@@ -1,7 +1,11 @@
 // Package forecast says what happens if a change is applied, or if nodes are drained. A CI pipeline
 // can call this package before the change reaches the cluster:
 //
-//	cluster, err := snapshot.Read(saved)
+//	old, err := forecast.Manifests("default", oldManifests)
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	cluster, err := forecast.Running(time.Now(), old...)
 //	if err != nil {
 //		log.Fatal(err)
 //	}
@@ -15,14 +19,15 @@
 //	}
 //	fmt.Print(report)
 //
-// [Report.Worst] is the verdict. Without a cluster, [Running] builds a cluster from the old
-// manifests.
+// [Report.Worst] is the verdict. [Running] builds a cluster from the old manifests. To start from a
+// real cluster, pass the output of "kubectl get -o yaml" to [snapshot.Read].
 //
 // [ReadChange] also keeps what only the text of the manifests shows, such as the template of a
 // chart.
 //
-// The change is carried out in a simulated copy of the cluster: package sim lists what is modeled.
-// docs/preview.md has the rules for findings.
+// The change is carried out in a simulated copy of the cluster. Package
+// [github.com/kubeplan/kubeplan/plan/sim] lists what is modeled. [Preview a change] has the rules
+// for findings.
 //
 // # What counts as known
 //
@@ -120,7 +125,10 @@
 //
 // # Structure
 //
-// Each step has its own package below internal/. Package check validates the manifests. Package
-// apply writes them in the order of the deploy tool, and package play simulates the workloads. They
+// Each step has its own [internal package]. Package check validates the manifests. Package apply
+// writes them in the order of the deploy tool, and package play simulates the workloads. They
 // return outcomes. Package check turns these into findings, and this package renders the report.
+//
+// [Preview a change]: https://github.com/kubeplan/kubeplan/blob/main/docs/preview.md
+// [internal package]: https://github.com/kubeplan/kubeplan/blob/main/plan/forecast/internal
 package forecast

@@ -1,21 +1,26 @@
 package forecast_test
 
 import (
+	"bytes"
 	"fmt"
 	"log"
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kubeplan/kubeplan/plan/forecast"
-	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/why"
 )
 
-// A gate: may this change be applied? saved is what "kubectl get -o yaml" has printed, and manifests
-// is the change.
+// A gate: may this change be applied? Here the cluster is built from the old manifests. For a real
+// cluster, pass the output of "kubectl get -o yaml" to snapshot.Read.
 func ExamplePreview() {
-	cluster, err := snapshot.Read(saved)
+	old, err := forecast.Manifests("default", oldManifests)
+	if err != nil {
+		log.Fatal(err)
+	}
+	cluster, err := forecast.Running(time.Now(), old...)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -45,7 +50,11 @@ func ExamplePreview() {
 
 // Only the forecasts of the workloads, for objects as they will be stored.
 func ExampleRollout() {
-	cluster, err := snapshot.Read(saved)
+	old, err := forecast.Manifests("default", oldManifests)
+	if err != nil {
+		log.Fatal(err)
+	}
+	cluster, err := forecast.Running(time.Now(), old...)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -106,5 +115,7 @@ spec:
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
-    spec: {containers: [{name: app, image: "shop:v2"}]}
+    spec: {containers: [{name: app, image: "shop:v2", readinessProbe: {tcpSocket: {port: 80}}}]}
 `)
+
+var oldManifests = bytes.ReplaceAll(manifests, []byte("shop:v2"), []byte("shop:v1"))

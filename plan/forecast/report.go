@@ -31,7 +31,8 @@ type Report struct {
 // Finding is a problem that a change brings.
 type Finding struct {
 	Severity Severity `json:"severity"`
-	// Reason is the stable name of the problem. docs/reasons.md lists all reasons.
+	// Reason is the stable name of the problem. All reasons are listed in
+	// https://github.com/kubeplan/kubeplan/blob/main/docs/reasons.md.
 	Reason  why.Reason `json:"reason"`
 	Object  plan.Ref   `json:"object"`
 	Message string     `json:"message"`
