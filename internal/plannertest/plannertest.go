@@ -6,7 +6,8 @@
 //	states_test.go        the scopes of the model checker
 //	mutants_test.go       planners with one bug, and the rule that must find each
 //
-// The properties themselves are the strict Subjects of package plantest.
+// The properties themselves are the strict Subjects of package plantest. The simpler tests in
+// bounds_test.go use only package plain. Read them first.
 //
 //	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
 //	go test ./rollout -run 'States$' -states 300000                   # all states
