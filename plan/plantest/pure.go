@@ -18,7 +18,15 @@ var impure = []string{
 	"k8s.io/apimachinery/pkg/util/wait", "sync.Mutex", "sync.RWMutex", "sync.Map", "sync.Pool",
 	"time.Now", "time.Since", "time.Until", "time.Sleep", "time.After", "time.AfterFunc", "time.Tick", "time.NewTicker", "time.NewTimer", "time.Local",
 	"time.LoadLocation", "fmt.Print", "fmt.Printf", "fmt.Println", "k8s.io/apimachinery/pkg/apis/meta/v1.Now",
-	"k8s.io/apimachinery/pkg/util/rand.String", "k8s.io/apimachinery/pkg/util/rand.Intn",
+	"k8s.io/apimachinery/pkg/apis/meta/v1.NowMicro",
+}
+
+// isImpure reports whether a planner must not use a package, or a name such as "time.Now".
+func isImpure(used string) bool {
+	if function, isRand := strings.CutPrefix(used, "k8s.io/apimachinery/pkg/util/rand."); isRand {
+		return function != "SafeEncodeString" // the only pure function there
+	}
+	return slices.ContainsFunc(impure, func(name string) bool { return used == name || strings.HasPrefix(used, name+"/") })
 }
 
 // CheckPure reads the source of packages, except for their tests. The test fails for everything
@@ -65,8 +73,7 @@ func checkPureFile(t testing.TB, name string) {
 				found = imports[pkg.Name] + "." + node.Sel.Name
 			}
 		}
-		isImpure := slices.ContainsFunc(impure, func(name string) bool { return found == name || strings.HasPrefix(found, name+"/") })
-		if isImpure || found == "a goroutine" {
+		if isImpure(found) || found == "a goroutine" {
 			t.Errorf("%s: a planner must not use %s", files.Position(node.Pos()), found)
 		}
 		return true
