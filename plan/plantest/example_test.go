@@ -84,21 +84,45 @@ func atMostTwo(kind workloads.Kind) workloads.Kind {
 	return kind
 }
 
+// atMostTwoScope switches the wrapper on, and says what it is meant to do.
+func atMostTwoScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
+	scope := plantest.WrapperScope(plantest.ReplicaSets(), wrapper)
+	scope.Start[0].(*appsv1.ReplicaSet).Spec.Replicas = new(int32(4))
+
+	goal := scope.Goal
+	scope.Goal = func(at plantest.Snapshot) error {
+		if pods := plantest.ActivePods(at); len(pods) > 2 {
+			return fmt.Errorf("%d pods are active", len(pods))
+		}
+		return goal(at)
+	}
+	return scope
+}
+
+// TestAtMostTwo is the whole test of the wrapper.
+func TestAtMostTwo(t *testing.T) { plantest.Check(t, atMostTwoScope(atMostTwo)) }
+
+// Run it with: go test -run '^$' -fuzz FuzzAtMostTwo
+func FuzzAtMostTwo(f *testing.F) { plantest.Fuzz(f, atMostTwoScope(atMostTwo)) }
+
+// A wrapper and its test. Copy all but the function main into a file whose name ends in _test.go.
+func ExampleCheck() {
+	_ = TestAtMostTwo // go test calls it
+}
+
+// A fuzz target uses the same Scope as the test. Keep both, since a plain go test tries few cases
+// of a fuzz target.
+func ExampleFuzz() {
+	_, _ = TestAtMostTwo, FuzzAtMostTwo // go test calls them
+}
+
 // The Scope finds the mechanical bugs of a wrapper. A rule of your own says what the wrapper is
-// meant to do. In a test, pass the Scope to CheckHistories and Fuzz, and its Subject to CheckRules.
+// meant to do, and has to fail if the wrapper does nothing. In a test, pass the Scope to Check.
 func ExampleWrapperScope() {
 	doesNothing := func(kind workloads.Kind) workloads.Kind { return kind }
 	for _, wrapper := range []func(workloads.Kind) workloads.Kind{atMostTwo, doesNothing} {
-		scope := plantest.WrapperScope(plantest.ReplicaSets(), wrapper)
-		goal := scope.Goal
-		scope.Goal = func(at plantest.Snapshot) error {
-			if pods := plantest.ActivePods(at); len(pods) > 2 {
-				return fmt.Errorf("%d pods are active", len(pods))
-			}
-			return goal(at)
-		}
-
-		scope.Budget = plantest.Budget{Edits: 1} // few enough to visit all states
+		scope := atMostTwoScope(wrapper)
+		scope.Budget = plantest.Budget{} // without faults and edits, Explore visits all states
 		if _, found := plantest.Explore(scope, 10_000); found != nil {
 			fmt.Println(found.Problem)
 		} else {
@@ -107,21 +131,5 @@ func ExampleWrapperScope() {
 	}
 	// Output:
 	// the rules hold
-	// guarantee Converges: nothing goes on by itself, and the goal is not reached: 3 pods are active
-}
-
-// Call it in a test, beside CheckRules. The flag -rapid.checks sets the number of histories.
-func ExampleCheckHistories() {
-	_ = func(t *testing.T) { // func TestAtMostTwo(t *testing.T)
-		scope := plantest.WrapperScope(plantest.ReplicaSets(), atMostTwo)
-		plantest.CheckRules(t, scope.Subject)
-		plantest.CheckHistories(t, scope)
-	}
-}
-
-// Call it in a fuzz target, and run: go test -run '^$' -fuzz FuzzAtMostTwo
-func ExampleFuzz() {
-	_ = func(f *testing.F) { // func FuzzAtMostTwo(f *testing.F)
-		plantest.Fuzz(f, plantest.WrapperScope(plantest.ReplicaSets(), atMostTwo))
-	}
+	// guarantee Converges: nothing goes on by itself, and the goal is not reached: 4 pods are active
 }
