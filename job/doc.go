@@ -1,6 +1,13 @@
 // Package job plans Jobs: it runs pods until enough of them have succeeded, and counts each pod
 // exactly once.
 //
+// [Plan] takes a Job and the objects that exist, and returns a plan: the actions to take next. The
+// program that carries them out is called the host. Package [github.com/kubeplan/kubeplan/plan]
+// describes the actions, and [the manual] helps you choose a host. [The reference] lists what this
+// planner guarantees.
+//
+// # What a plan does
+//
 // Let P be spec.parallelism, C be spec.completions, and B be [Policy].Burst. Let A be the number of
 // active pods, and let S be the number of succeeded pods (for an Indexed Job: completed indexes). A
 // plan has
@@ -56,5 +63,9 @@
 // # Differences from Kubernetes
 //
 // The zero [Policy] does what the Job controller and the TTL controller of Kubernetes 1.37 do with
-// their default feature gates. The file internal/conformance/DEVIATIONS.md lists the differences.
+// their default feature gates. [The list of deviations] has the differences.
+//
+// [The list of deviations]: https://github.com/kubeplan/kubeplan/blob/main/internal/conformance/DEVIATIONS.md
+// [the manual]: https://github.com/kubeplan/kubeplan/blob/main/docs/embedding.md
+// [The reference]: https://github.com/kubeplan/kubeplan/blob/main/docs/guarantees-reference.md#job
 package job

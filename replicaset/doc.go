@@ -1,5 +1,12 @@
 // Package replicaset plans ReplicaSets: it keeps spec.replicas pods of one template running.
 //
+// [Plan] takes a ReplicaSet and the objects that exist, and returns a plan: the actions to take
+// next. The program that carries them out is called the host. Package
+// [github.com/kubeplan/kubeplan/plan] describes the actions, and [the manual] helps you choose a
+// host. [The reference] lists what this planner guarantees.
+//
+// # What a plan does
+//
 // Let R be spec.replicas, and let B be [Policy].Burst. Let A be the number of active pods that the
 // ReplicaSet controls and selects, and let O be the number of orphans that the ReplicaSet adopts. A
 // plan has
@@ -22,7 +29,12 @@
 //
 // The status reports the two pods that exist. The next plan observes four pods and reports four.
 //
+// # Differences from Kubernetes
+//
 // The zero [Policy] does what the ReplicaSet controller of Kubernetes 1.37 does with its default
-// feature gates. The file internal/conformance/DEVIATIONS.md lists the differences, each with an
-// example.
+// feature gates. [The list of deviations] has the differences, each with an example.
+//
+// [The list of deviations]: https://github.com/kubeplan/kubeplan/blob/main/internal/conformance/DEVIATIONS.md
+// [the manual]: https://github.com/kubeplan/kubeplan/blob/main/docs/embedding.md
+// [The reference]: https://github.com/kubeplan/kubeplan/blob/main/docs/guarantees-reference.md#replicaset
 package replicaset
