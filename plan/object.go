@@ -80,8 +80,8 @@ func KindOf(obj Object) metav1.TypeMeta {
 // that cannot be read. A list is an error.
 //
 // A Go type drops the fields that your version of k8s.io/api does not have, as typed clients do. A
-// planner then creates pods without such a field, and takes two templates for equal that differ
-// only in it. So build a host with a k8s.io/api that is as new as the API server.
+// planner then creates pods without such a field, and does not notice if that field of a template
+// changes. So build a host with a k8s.io/api that is as new as the API server.
 func Decode(data []byte) (Object, error) {
 	kind, isRead := readKind(data)
 	if !isRead {

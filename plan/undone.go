@@ -13,14 +13,14 @@ import (
 // Undone is an action of an earlier plan that was not done. A host passes these actions to the next
 // plans, the oldest refusal first.
 //
-// Refusals have to expire. Otherwise one lasting refusal keeps all others alive, and a planner may
-// never return to an action that failed once. After each plan, a host does what package plan/host
-// does:
+// Refusals have to expire. A planner tries refused objects last, so it may never return to an
+// action whose refusal stays in the list. After each plan, a host does what package
+// [github.com/kubeplan/kubeplan/plan/host] does:
 //
-//   - If the plan met a new refusal, keep the earlier refusals and plan again soon. The planner
-//     now tries other objects.
-//   - Otherwise keep only the refusals that the plan has repeated, and back off. The same pod under
-//     another name counts as a repetition.
+//   - If the API server has refused an action for the first time, keep the earlier refusals and
+//     plan again soon. The planner now tries other objects.
+//   - Otherwise keep only the actions that were refused again, and back off. A creation counts as
+//     refused again even if the pod now has another name.
 type Undone struct {
 	Action Action
 	// Refusal is the error with which the API server permanently refused the action. The planner

@@ -1,4 +1,4 @@
-// Package hosttest tests the store of a host, as testing/fstest tests a file system.
+// Package hosttest tests the store of a host, as [testing/fstest] tests a file system.
 package hosttest
 
 import (

@@ -3,8 +3,8 @@
 //
 // A component only decides, as a planner does: it looks at a cluster and returns what to write. The
 // caller carries out these writes, and calls the component again after a change or at the time
-// Wake. So the components run on the simulated cluster of package sim, on a fake client, and on a
-// real API server.
+// Wake. So the components run on the simulated cluster of package
+// [github.com/kubeplan/kubeplan/plan/sim], on a fake client, and on a real API server.
 //
 // The components keep almost no state. The status of a pod has everything that a kubelet needs. So
 // a simulation can continue with pods from a real cluster.

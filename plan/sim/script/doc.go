@@ -12,8 +12,9 @@
 //	$ kubectl delete pod web-*1
 //	pod "web-*1" deleted
 //
-// The commands run on a simulated cluster of package sim, with a controller for each kind of
-// workload. Time passes only during the commands advance and until, and while kubectl waits.
+// The commands run on a simulated cluster of package [github.com/kubeplan/kubeplan/plan/sim], with
+// a controller for each kind of workload. Time passes only during the commands advance and until,
+// and while kubectl waits.
 //
 // A line that begins with "#" is a comment. After a backslash, a command continues on the next
 // line. Lines that begin with "> " are the input of the command above: a manifest, or the changes

@@ -1,4 +1,4 @@
-// Package scripttest runs scripts as tests.
+// Package scripttest runs the scripts of package [script] as tests.
 package scripttest
 
 import (
