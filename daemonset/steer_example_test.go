@@ -3,16 +3,21 @@ package daemonset_test
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // A driver may be replaced only after its node is drained. Steer says which node to drain next.
 func ExampleSteer_drain() {
-	fleet := fleetWithOldPods("a", "b")
+	fleet := readFleet("a", "b")
 	isDrained := map[string]bool{} // an operator keeps this in a label of the node
 	fleet.Facts = func(node *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts {
 		if isDrained[node.Name] {
@@ -35,8 +40,8 @@ func ExampleSteer_drain() {
 
 // A release reaches the labeled nodes first, and the other nodes after its approval.
 func ExampleSteer_labeledNodesFirst() {
-	fleet := fleetWithOldPods("a", "b")
-	fleet.Nodes[1].Labels["canary"] = "true"
+	fleet := readFleet("a", "b")
+	fleet.Nodes[1].Labels = map[string]string{"canary": "true"}
 	isApproved := false
 	fleet.Facts = func(node *corev1.Node, _ *corev1.Pod) daemonset.NodeFacts {
 		if isApproved || node.Labels["canary"] == "true" {
@@ -67,7 +72,49 @@ func takeStep(fleet daemonset.Fleet) {
 		case plan.Delete:
 			fmt.Println("delete", action.Object.Name)
 			i := slices.IndexFunc(fleet.Pods, func(p *corev1.Pod) bool { return p.Name == action.Object.Name })
-			fleet.Pods[i] = pod(fleet.Pods[i].Spec.NodeName)
+			fleet.Pods[i].Labels[appsv1.ControllerRevisionHashLabelKey] = "new"
 		}
 	}
+}
+
+// readFleet stands for a read from the API server. Each node has a ready pod of an old revision.
+func readFleet(nodeNames ...string) daemonset.Fleet {
+	labels := map[string]string{"app": "driver"}
+	driver := &appsv1.DaemonSet{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "driver", UID: "5a1f"},
+		Spec: appsv1.DaemonSetSpec{
+			Selector:       &metav1.LabelSelector{MatchLabels: labels},
+			Template:       corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}},
+			UpdateStrategy: appsv1.DaemonSetUpdateStrategy{Type: appsv1.OnDeleteDaemonSetStrategyType},
+		},
+		Status: appsv1.DaemonSetStatus{DesiredNumberScheduled: int32(len(nodeNames))},
+	}
+	owner := metav1.NewControllerRef(driver, appsv1.SchemeGroupVersion.WithKind("DaemonSet"))
+	child := func(name, hash string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{
+			Namespace: "default", Name: name,
+			Labels:          map[string]string{"app": "driver", appsv1.ControllerRevisionHashLabelKey: hash},
+			OwnerReferences: []metav1.OwnerReference{*owner},
+		}
+	}
+	newest, err := workloads.NewRevision(driver)
+	if err != nil {
+		panic(err)
+	}
+	fleet := daemonset.Fleet{Now: time.Now(), DaemonSet: driver}
+	fleet.Revisions = []*appsv1.ControllerRevision{
+		{ObjectMeta: child("driver-new", "new"), Revision: 2, Data: runtime.RawExtension{Raw: newest.Data}},
+	}
+	for _, name := range nodeNames {
+		fleet.Nodes = append(fleet.Nodes, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		fleet.Pods = append(fleet.Pods, &corev1.Pod{
+			ObjectMeta: child("pod-"+name, "old"),
+			Spec:       corev1.PodSpec{NodeName: name},
+			Status: corev1.PodStatus{
+				Phase:      corev1.PodRunning,
+				Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}},
+			},
+		})
+	}
+	return fleet
 }

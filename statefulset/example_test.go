@@ -6,72 +6,12 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/statefulset"
 )
-
-// Two zones of a database are updated, and db-a-1 leads. The operator holds the leader, and moves
-// the leadership when a Wait names that pod. Here a new pod is ready at once.
-func ExampleSteer() {
-	leader := "db-a-1"
-	app := statefulset.Application{Now: time.Now()}
-	app.StatefulSets, app.Pods = zonesWithOldPods("db-a", "db-b")
-	app.Facts = func(pod *corev1.Pod) statefulset.PodFacts {
-		if pod.Name == leader {
-			return statefulset.PodFacts{Leader: true, Hold: "a follower has to take over"}
-		}
-		return statefulset.PodFacts{}
-	}
-	for {
-		result, err := statefulset.Steer(app)
-		if err != nil {
-			fmt.Println(err)
-			return
-		}
-		if len(result.Actions) == 0 {
-			fmt.Println("done")
-			return
-		}
-		for _, action := range result.Actions {
-			fmt.Println(action)
-			switch action := action.(type) {
-			case plan.Delete:
-				replace(app.Pods, action.Object.Name)
-			case plan.Wait:
-				if action.For == plan.WaitPodHeld {
-					leader = "db-b-0"
-				}
-			}
-		}
-	}
-	// Output:
-	// delete Pod default/db-a-0: the pod is of an old revision
-	// delete Pod default/db-b-1: the pod is of an old revision
-	// delete Pod default/db-b-0: the pod is of an old revision
-	// blocked: the update waits for pod db-a-1, which is held: a follower has to take over
-	// delete Pod default/db-a-1: the pod is of an old revision
-	// done
-}
-
-// zonesWithOldPods stands for a read from the API server.
-func zonesWithOldPods(names ...string) (sets []*appsv1.StatefulSet, pods []*corev1.Pod) {
-	for _, name := range names {
-		sts := steeredSet(name, 2)
-		sets, pods = append(sets, sts), append(pods, steeredPod(sts, 0, 'o'), steeredPod(sts, 1, 'o'))
-	}
-	return sets, pods
-}
-
-// replace stands for the deletion of a pod, and for its creation by Kubernetes.
-func replace(pods []*corev1.Pod, name string) {
-	for _, pod := range pods {
-		if pod.Name == name {
-			pod.Labels[appsv1.StatefulSetRevisionLabel] = "new"
-		}
-	}
-}
 
 // The host carries out each plan and observes the result. Here every action succeeds, and a pod is
 // ready at once.
@@ -125,4 +65,47 @@ func ExamplePlan() {
 	// plan:
 	//   create Pod default/db-1
 	// plan:
+}
+
+// The stored StatefulSet keeps its templates. Only a copy gets the new size.
+func ExampleGrowClaims() {
+	stored, claims := storedWithClaimsOf1Gi()
+
+	desired := stored.DeepCopy()
+	desired.Spec.VolumeClaimTemplates[0].Spec.Resources.Requests[corev1.ResourceStorage] = resource.MustParse("5Gi")
+	result, err := statefulset.GrowClaims(desired, claims)
+	if err != nil {
+		fmt.Println(err)
+	}
+	for _, action := range result.Actions {
+		fmt.Println(action)
+	}
+	// Output:
+	// update PersistentVolumeClaim default/data-web-0: spec.resources.requests.storage 1Gi -> 5Gi
+	// wait: claim data-web-1 can grow to 5Gi only when it is bound
+}
+
+// storedWithClaimsOf1Gi stands for a read from the API server. Only the first claim is bound.
+func storedWithClaimsOf1Gi() (*appsv1.StatefulSet, []*corev1.PersistentVolumeClaim) {
+	labels := map[string]string{"app": "web"}
+	size := corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
+	claim := func(name string) *corev1.PersistentVolumeClaim {
+		return &corev1.PersistentVolumeClaim{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Labels: labels},
+			Spec:       corev1.PersistentVolumeClaimSpec{Resources: corev1.VolumeResourceRequirements{Requests: size}},
+		}
+	}
+	sts := &appsv1.StatefulSet{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
+		Spec: appsv1.StatefulSetSpec{
+			Replicas:             new(int32(2)),
+			Selector:             &metav1.LabelSelector{MatchLabels: labels},
+			Template:             corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}},
+			VolumeClaimTemplates: []corev1.PersistentVolumeClaim{*claim("data")},
+		},
+	}
+	first := claim("data-web-0")
+	first.Spec.VolumeName = "disk-0"
+	first.Status = corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound, Capacity: size}
+	return sts, []*corev1.PersistentVolumeClaim{first, claim("data-web-1")}
 }

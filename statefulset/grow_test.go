@@ -306,26 +306,3 @@ func TestGrowClaimsInLocalHost(t *testing.T) {
 		t.Errorf("the claim requests %s, want 2Gi and a pod", size)
 	}
 }
-
-// The stored StatefulSet keeps its templates. Only a copy gets the new size.
-func ExampleGrowClaims() {
-	stored, claims := storedWithClaimsOf1Gi()
-
-	desired := stored.DeepCopy()
-	desired.Spec.VolumeClaimTemplates[0].Spec.Resources.Requests[corev1.ResourceStorage] = resource.MustParse("5Gi")
-	result, err := statefulset.GrowClaims(desired, claims)
-	if err != nil {
-		fmt.Println(err)
-	}
-	for _, action := range result.Actions {
-		fmt.Println(action)
-	}
-	// Output:
-	// update PersistentVolumeClaim default/data-web-0: spec.resources.requests.storage 1Gi -> 5Gi
-	// wait: claim data-web-1 can grow to 5Gi only when it is bound
-}
-
-func storedWithClaimsOf1Gi() (*appsv1.StatefulSet, []*corev1.PersistentVolumeClaim) {
-	c := web(2, claims("data")).claim("data", 0, sized("1Gi", "1Gi")).claim("data", 1, sized("1Gi", "1Gi"), unbound)
-	return c.sts, c.Claims
-}
