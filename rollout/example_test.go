@@ -12,8 +12,8 @@ import (
 	"github.com/kubeplan/kubeplan/rollout"
 )
 
-// shop has the second image. Its first ReplicaSet still has all 10 pods, its second one has 3 that
-// do not start.
+// shop returns a Deployment during a rollout. Its old ReplicaSet still has all 10 pods. The new one
+// has 3 pods that do not start.
 func shop() (*appsv1.Deployment, []*appsv1.ReplicaSet) {
 	labels := map[string]string{"app": "shop"}
 	template := func(image string) corev1.PodTemplateSpec {
@@ -34,7 +34,11 @@ func shop() (*appsv1.Deployment, []*appsv1.ReplicaSet) {
 		return &appsv1.ReplicaSet{
 			ObjectMeta: metav1.ObjectMeta{
 				Namespace: "default", Name: "shop-" + revision, UID: "c1a4", Labels: labels,
-				Annotations:     map[string]string{"deployment.kubernetes.io/revision": revision, "deployment.kubernetes.io/desired-replicas": "10", "deployment.kubernetes.io/max-replicas": "13"},
+				Annotations: map[string]string{
+					"deployment.kubernetes.io/revision":         revision,
+					"deployment.kubernetes.io/desired-replicas": "10",
+					"deployment.kubernetes.io/max-replicas":     "13",
+				},
 				OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(deployment, appsv1.SchemeGroupVersion.WithKind("Deployment"))},
 			},
 			Spec:   appsv1.ReplicaSetSpec{Replicas: &replicas, Template: template("shop:" + revision)},
@@ -75,7 +79,8 @@ func ExampleReplicaSets() {
 	_, maxUnavailable := rollout.Limits(deployment)
 
 	enough := *deployment.Spec.Replicas - maxUnavailable
-	fmt.Printf("%s: %d of %d pods are available, %d are enough\n", current.Name, current.Status.AvailableReplicas, *deployment.Spec.Replicas, enough)
+	fmt.Printf("%s: %d of %d pods are available, %d are enough\n",
+		current.Name, current.Status.AvailableReplicas, *deployment.Spec.Replicas, enough)
 	for _, replicaSet := range old {
 		fmt.Printf("%s: %d pods are left\n", replicaSet.Name, replicaSet.Status.Replicas)
 	}
