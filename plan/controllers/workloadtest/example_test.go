@@ -2,7 +2,6 @@ package workloadtest_test
 
 import (
 	"context"
-	"fmt"
 	"testing"
 	"time"
 
@@ -24,7 +23,7 @@ func TestExamples(test *testing.T) {
 		"Fake":          ExampleFake,
 		"Image":         ExampleFakeCluster_Image,
 		"Advance":       ExampleFakeCluster_Advance,
-		"Search":        ExampleSearch,
+		"Search":        func() { testCacheFaults(t) },
 		"MinReady":      ExampleScenario_MinReady,
 		"AddController": ExampleScenario_AddController,
 		"Call":          ExampleScenario_Call,
@@ -82,26 +81,6 @@ func ExampleFakeCluster_Advance() {
 	for _, pod := range pods.Items {
 		expect(t, pod.Spec.NodeName, "node2")
 	}
-}
-
-// The operator creates a StatefulSet, and reports when its pods are ready. Its custom resource is a
-// ConfigMap.
-func ExampleSearch() {
-	workloadtest.Search(t, func(s *workloadtest.Scenario) { // Search calls this for each run
-		s.Client = fake.NewClientBuilder().WithObjects(resource("orders", nil))
-		s.For = &corev1.ConfigMap{}
-		s.Operator = func(c client.Client) reconcile.Reconciler { return databases{c} }
-		s.Final = func(ctx context.Context, c client.Reader) error {
-			orders := &corev1.ConfigMap{}
-			if err := c.Get(ctx, client.ObjectKey{Namespace: "default", Name: "orders"}, orders); err != nil {
-				return err
-			}
-			if orders.Data["phase"] != "Ready" {
-				return fmt.Errorf("the phase is %q", orders.Data["phase"])
-			}
-			return nil
-		}
-	})
 }
 
 // An upgrade of 4 pods keeps 3 of them ready, and adds at most one.
