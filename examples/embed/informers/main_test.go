@@ -4,6 +4,9 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -125,6 +128,30 @@ func expectCleanup(t *testing.T, c *testenv.Cluster, namespace string) {
 		}
 		return ""
 	})
+}
+
+// The server never answers the first request for the Lease. After that, the Lease is free.
+func TestLeaseRequestHangs(t *testing.T) {
+	var requests atomic.Int32
+	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+		if requests.Add(1) == 1 {
+			<-request.Context().Done()
+			return
+		}
+		w.Header().Set("Content-Type", "application/json")
+		io.WriteString(w, `{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "free"}}`)
+	}))
+	defer api.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	hasLed := false
+	succeed(t, whileLeading(ctx, &rest.Config{Host: api.URL}, "default", func(context.Context) {
+		hasLed = true
+		cancel()
+	}))
+	if !hasLed {
+		t.Errorf("the candidate does not lead after %d requests", requests.Load())
+	}
 }
 
 func TestMistakesInAKind(t *testing.T) {
