@@ -9,6 +9,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -27,6 +28,9 @@ type inputReconciler struct {
 	reader client.Reader // without a cache: an outdated App could start the migration of an older image
 }
 
+// +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;delete
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch
+
 func addInputReconciler(mgr ctrl.Manager) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&App{}).
@@ -44,13 +48,14 @@ func (r inputReconciler) Reconcile(ctx context.Context, request ctrl.Request) (c
 	if err := r.reader.Get(ctx, request.NamespacedName, app); err != nil || app.DeletionTimestamp != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	before := app.Status.Inputs
+	before := app.Status.DeepCopy()
 	waiting, err := r.prepare(ctx, app)
 	if err != nil {
 		waiting = err.Error()
 	}
 	app.Status.Inputs.Waiting = waiting
-	if app.Status.Inputs != before {
+	reportInputs(app, before.Inputs)
+	if !equality.Semantic.DeepEqual(&app.Status, before) {
 		err = errors.Join(err, r.client.Status().Update(ctx, app))
 	}
 	return ctrl.Result{}, err

@@ -1,27 +1,74 @@
-# What the operator may do. Bind it to the service account that it runs as.
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: apps
 rules:
-- apiGroups: [example.com] # patch is for the annotation with the revision
-  resources: [apps]
-  verbs: [get, list, watch, patch]
-- apiGroups: [example.com]
-  resources: [apps/status, apps/finalizers]
-  verbs: [update]
-- apiGroups: [apps]
-  resources: [replicasets]
-  verbs: [get, list, watch, create, patch, delete]
-- apiGroups: [batch]
-  resources: [jobs]
-  verbs: [get, list, watch, create, delete]
-- apiGroups: [""]
-  resources: [pods, secrets]
-  verbs: [get, list, watch]
-- apiGroups: [""]
-  resources: [events]
-  verbs: [create, patch]
-- apiGroups: [coordination.k8s.io] # a Role in the namespace of the operator is enough
-  resources: [leases]
-  verbs: [get, create, update]
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+  - patch
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - secrets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - replicasets
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - jobs
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - watch
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - create
+- apiGroups:
+  - coordination.k8s.io
+  resourceNames:
+  - apps.example.com
+  resources:
+  - leases
+  verbs:
+  - get
+  - update
+- apiGroups:
+  - example.com
+  resources:
+  - apps
+  verbs:
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - example.com
+  resources:
+  - apps/finalizers
+  - apps/status
+  verbs:
+  - update

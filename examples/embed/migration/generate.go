@@ -1,0 +1,10 @@
+// +groupName=example.com
+// +versionName=v1
+// +kubebuilder:object:generate=true
+
+package main
+
+// Run "go generate" after you change a type or a marker, or upgrade k8s.io/api.
+
+//go:generate go tool controller-gen paths=. object rbac:roleName=apps,fileName=rbac.yaml output:rbac:dir=config
+//go:generate sh -c "go tool controller-gen paths=. crd:generateEmbeddedObjectMeta=true,maxDescLen=0 output:stdout >config/crd.yaml"
