@@ -2,127 +2,129 @@ package main
 
 import (
 	"fmt"
+	"net"
+	"net/http"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
+	"syscall"
 	"testing"
-
-	autoscalingv1 "k8s.io/api/autoscaling/v1"
-	corev1 "k8s.io/api/core/v1"
-	ctrl "sigs.k8s.io/controller-runtime"
-	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+	"time"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest"
 )
 
-// TestREADME types the commands of the README. With a StatefulSet, the pod of the wrong image would
-// stay until a person deletes it, although the image is corrected.
-func TestREADME(t *testing.T) {
-	c := testenv.Start(t)
-	workloadtest.Start(t, c.Config).Image("redis:78", workloadtest.CannotBePulled)
-	kubectl, kubeconfig := filepath.Join(c.Programs(), "kubectl"), c.Kubeconfig()
+func TestOperator(t *testing.T) {
+	s := newScene(t)
+	workloadtest.Start(t, s.Config).Image("redis:78", workloadtest.CannotBePulled)
+	s.kubectl(`patch storageclass standard -p '{"allowVolumeExpansion": true}'`)
+
+	s.followREADME()
+	s.makeMistakes()
+	s.startAStandby()
+	s.startWithAnOutdatedRole()
+}
+
+// With a StatefulSet, the pod of the wrong image would stay until a person deletes it, although the
+// image is corrected.
+func (s scene) followREADME() {
 	readme, err := os.ReadFile("README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+	s.succeed(err)
 	commands := regexp.MustCompile(`(?m)^(kubectl|go run) .*`).FindAllString(string(readme), -1)
-	typeNext := func() {
-		t.Helper()
-		arguments, isKubectl := strings.CutPrefix(commands[0], "kubectl ")
-		if !isKubectl {
-			t.Fatalf("%s comes too early", commands[0])
+	typeNext := func(count int) {
+		s.t.Helper()
+		for _, command := range commands[:count] {
+			if strings.HasPrefix(command, "go run . ") {
+				s.kubectl("wait crd --all --for=condition=Established") // "go run" compiles longer than that
+				s.startOperator("embed")
+			} else {
+				s.kubectl(strings.TrimPrefix(command, "kubectl "))
+			}
 		}
-		commands = commands[1:]
-		command := exec.Command("sh", "-c", fmt.Sprintf("%q --kubeconfig=%q %s", kubectl, kubeconfig, arguments))
-		if output, err := command.CombinedOutput(); err != nil {
-			t.Fatalf("%s: %v\n%s", arguments, err, output)
+		commands = commands[count:]
+	}
+
+	typeNext(4)
+	s.await(s.pods, "orders-0 redis:7 ready=true", "orders-1 redis:7 ready=true", "orders-2 redis:7 ready=true")
+	typeNext(1)
+	s.await(s.pods, "orders-0 redis:7 ready=true", "orders-1 redis:7 ready=true", "orders-2 redis:78 ready=false")
+	typeNext(1)
+	s.await(s.pods, "orders-0 redis:8 ready=true", "orders-1 redis:8 ready=true", "orders-2 redis:8 ready=true")
+
+	typeNext(4) // two labels, the image, and the wait for the condition
+	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8 ready=true", "orders-2 redis:8 ready=true")
+	s.kubectl("wait db/orders --for=condition=Ready=False")
+	typeNext(1)
+	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true", "orders-2 redis:8.2 ready=true")
+
+	typeNext(2)
+	s.kubectl("wait pvc data-orders-0 data-orders-1 --for=jsonpath={.spec.resources.requests.storage}=2Gi")
+	s.kubectl("wait db/orders --for=condition=Ready")
+	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true")
+	scale := s.kubectl("get db orders --subresource scale -o jsonpath={.status}")
+	if want := `{"replicas":2,"selector":"database=orders"}`; scale != want {
+		s.t.Errorf("the scale subresource has %s, want %s", scale, want)
+	}
+	if len(commands) > 0 {
+		s.t.Errorf("not typed: %q", commands)
+	}
+}
+
+// An invalid spec is refused, or else the Database is not Ready.
+func (s scene) makeMistakes() {
+	const patch = `patch db orders --type merge -p '{"spec": {%q: %s}}'`
+	for field, values := range map[string][]string{
+		"replicas": {`-1`},
+		"image":    {`""`},
+		"storage":  {`"10GB"`, `"1e1.5"`, `"0Gi"`, `-1`},
+	} {
+		for _, value := range values {
+			_, err := s.tryKubectl(fmt.Sprintf(patch, field, value))
+			s.expectError(err, "spec."+field)
 		}
 	}
-	expect := func(want ...string) {
-		t.Helper()
-		testenv.Eventually(t, func() string {
-			list := &corev1.PodList{}
-			if err := c.List(t.Context(), list); err != nil {
+	s.kubectl(fmt.Sprintf(patch, "image", `"redis:8 "`)) // no pod may have this space
+	s.kubectl(`wait db/orders --for=jsonpath='{.status.conditions[?(@.type=="Ready")].status}'=False`)
+	s.kubectl(fmt.Sprintf(patch, "image", `"redis:8.2"`))
+	s.kubectl("wait db/orders --for=condition=Ready")
+}
+
+// A second replica has to be ready without the Lease, or a rolling update of the operator hangs.
+func (s scene) startAStandby() {
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	s.succeed(err)
+	s.succeed(free.Close())
+	standby := s.startOperator("embed", "--health-probe-bind-address="+free.Addr().String())
+	for _, path := range []string{"/healthz", "/readyz"} {
+		testenv.Eventually(s.t, func() string {
+			response, err := http.Get("http://" + free.Addr().String() + path)
+			if err != nil {
 				return err.Error()
 			}
-			var pods []string
-			for _, pod := range list.Items {
-				isReady := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-					return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-				})
-				pods = append(pods, fmt.Sprintf("%s %s ready=%v", pod.Name, pod.Spec.Containers[0].Image, isReady))
-			}
-			if !slices.Equal(pods, want) {
-				return fmt.Sprintf("pods %q, want %q", pods, want)
+			defer response.Body.Close()
+			if response.StatusCode != http.StatusOK {
+				return path + ": " + response.Status
 			}
 			return ""
 		})
 	}
-
-	typeNext()
-	rights, err := os.ReadFile("config/rbac.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.Apply(t, string(rights))
-	c.Apply(t, binding)
-	if !strings.HasPrefix(commands[0], "go run . ") {
-		t.Fatalf("%s comes too early", commands[0])
-	}
-	commands = commands[1:]
-	mgr, err := ctrl.NewManager(c.User("operator").Config(), ctrl.Options{Metrics: metrics.Options{BindAddress: "0"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := addDatabases(mgr); err != nil {
-		t.Fatal(err)
-	}
-	c.Run(mgr)
-	testenv.Eventually(t, func() string { // "go run" compiles longer than that
-		if err := c.List(t.Context(), &DatabaseList{}); err != nil {
-			return err.Error()
-		}
-		return ""
-	})
-
-	typeNext()
-	expect("orders-0 redis:7 ready=true", "orders-1 redis:7 ready=true", "orders-2 redis:7 ready=true")
-	typeNext()
-	expect("orders-0 redis:7 ready=true", "orders-1 redis:7 ready=true", "orders-2 redis:78 ready=false")
-	typeNext()
-	expect("orders-0 redis:8 ready=true", "orders-1 redis:8 ready=true", "orders-2 redis:8 ready=true")
-
-	for range 4 { // two labels, the image, and the wait for the condition
-		typeNext()
-	}
-	expect("orders-0 redis:8.2 ready=true", "orders-1 redis:8 ready=true", "orders-2 redis:8 ready=true")
-	typeNext()
-	expect("orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true", "orders-2 redis:8.2 ready=true")
-
-	typeNext()
-	expect("orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true")
-	testenv.Eventually(t, func() string {
-		orders, scale := &Database{}, &autoscalingv1.Scale{}
-		orders.Namespace, orders.Name = "default", "orders"
-		err := c.SubResource("scale").Get(t.Context(), orders, scale)
-		if want := (autoscalingv1.ScaleStatus{Replicas: 2, Selector: "database=orders"}); scale.Status != want {
-			return fmt.Sprintf("the scale subresource has %+v (%v), want %+v", scale.Status, err, want)
-		}
-		return ""
-	})
-	if len(commands) > 0 {
-		t.Errorf("not typed: %q", commands)
+	s.kubectl("get lease databases.example.com")
+	standby.Stop(syscall.SIGTERM)
+	if strings.Contains(standby.Output.String(), "Starting Controller") {
+		s.t.Error("two replicas are active")
 	}
 }
 
-const binding = `
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: {name: databases}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: databases}
-subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: operator}]
-`
+func (s scene) startWithAnOutdatedRole() {
+	role, err := os.ReadFile("config/rbac.yaml")
+	s.succeed(err)
+	s.kubectl("replace -f - <<EOF\n" + strings.ReplaceAll(string(role), "poddisruptionbudgets", "nothing") + "EOF")
+	operator := s.startOperator("embed")
+	timeout := time.AfterFunc(time.Minute, func() { _ = operator.Process.Kill() })
+	defer timeout.Stop()
+	s.expectError(operator.Wait(), "exit status 1")
+	if !strings.Contains(operator.Output.String(), "config/rbac.yaml") {
+		s.t.Error("the error does not name the fix")
+	}
+}
