@@ -361,8 +361,17 @@ func (db *database) untilLeaderIsNot(old string) (leader string) {
 	return leader
 }
 
+// query asks the leader. Patroni labels a pod as the leader before its promotion has finished.
 func (db *database) query(sql string) string {
-	return db.queryPod(db.untilLeaderIsNot(db.dead), sql)
+	var leader string
+	cluster.Eventually(db.t, "the leader has left recovery", func() error {
+		leader = db.untilLeaderIsNot(db.dead)
+		if answer := db.queryPod(leader, "select pg_is_in_recovery()"); answer != "f" {
+			return fmt.Errorf("pg_is_in_recovery() is %q in %s", answer, leader)
+		}
+		return nil
+	})
+	return db.queryPod(leader, sql)
 }
 
 func (db *database) queryPod(pod, sql string) string {
