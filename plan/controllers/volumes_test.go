@@ -28,13 +28,49 @@ func TestBindClaims(t *testing.T) {
 	t.Run("without the permission", func(t *testing.T) { testBindsWithoutPermission(newTenant(t, c)) })
 	c.RunKubernetes("persistentvolume-binder-controller")
 	addVolumes(t, c, "probe", 1)
+	awaitAvailable(t, c, "probe")
+	t.Run("beside the volume controller", func(t *testing.T) { testSixVolumes(t, c, "beside") })
+	t.Run("volumes that Kubernetes would delete", func(t *testing.T) { testLeavesOfferedVolumes(newTenant(t, c)) })
+}
+
+func awaitAvailable(t *testing.T, c *testenv.Cluster, class string) {
 	testenv.Eventually(t, func() string {
-		if volumesOf(t, c, "probe")[0].Status.Phase != corev1.VolumeAvailable {
-			return "the volume controller has not started"
+		for _, volume := range volumesOf(t, c, class) {
+			if volume.Status.Phase != corev1.VolumeAvailable {
+				return "the volume controller does not offer " + volume.Name
+			}
 		}
 		return ""
 	})
-	t.Run("beside the volume controller", func(t *testing.T) { testSixVolumes(t, c, "beside") })
+}
+
+// Kubernetes binds no claim of this class before a scheduler has chosen a node. So each reservation
+// is the planner's.
+func testLeavesOfferedVolumes(n tenant) {
+	const class = "late"
+	n.Apply(n.t, `{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: late},
+  provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}`)
+	addVolumes(n.t, n.Cluster, class, 3)
+	awaitAvailable(n.t, n.Cluster, class)
+	volumes := volumesOf(n.t, n.Cluster, class)
+	tooSmall, provisioned, retained := &volumes[0], &volumes[1], &volumes[2]
+	provisioned.Annotations = map[string]string{"pv.kubernetes.io/provisioned-by": "example.com/disks"}
+	for _, volume := range []*corev1.PersistentVolume{tooSmall, provisioned} {
+		volume.Spec.PersistentVolumeReclaimPolicy = corev1.PersistentVolumeReclaimDelete
+		succeed(n.t, n.Update(n.t.Context(), volume))
+	}
+	n.Apply(n.t, fmt.Sprintf(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: %s, name: files-db-data-0},
+  spec: {storageClassName: late, volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Gi}}}}`,
+		n.namespace, tooSmall.Name))
+
+	n.runBinding(n.Config, class)
+	n.create(n.store("db"))
+	n.awaitBoundClaims(2)
+	for _, volume := range volumesOf(n.t, n.Cluster, class) {
+		if isReserved := volume.Spec.ClaimRef != nil; isReserved != (volume.Name == retained.Name) {
+			n.t.Errorf("the claimRef of %s is %v, and only %s should have one", volume.Name, volume.Spec.ClaimRef, retained.Name)
+		}
+	}
 }
 
 // The volumes appear while all claims wait, so each resource chooses the same volume.
