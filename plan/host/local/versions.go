@@ -70,15 +70,24 @@ func kindOfType(obj plan.Object) (kind kinds.Kind, isBuiltIn bool) {
 	return kinds.Named(t.Name())
 }
 
-// withVersionOfType corrects an apiVersion such as "core/v1" in a typed object of the core group.
-// Such an object works, but it would lose its Go type when the store is restored.
-func withVersionOfType(obj plan.Object) plan.Object {
+// withImpliedVersion corrects the apiVersions that do no harm at first: a missing one in an update,
+// and one such as "core/v1" for an object that has a Go type of the core group. That object would
+// lose its Go type when the store is restored. stored may be nil.
+func withImpliedVersion(obj, stored plan.Object) plan.Object {
 	ref := plan.RefTo(obj)
-	kind, _ := kindOfType(obj)
-	if kind.APIVersion != "v1" || kind.Name != ref.Kind || hasRightVersion(ref) || kinds.IsCustom(ref) {
+	kind, isTyped := kindOfType(obj)
+	if !isTyped && stored != nil {
+		kind, isTyped = kindOfType(stored)
+	}
+	isImplied := isTyped && kind.Name == ref.Kind && (ref.APIVersion == "" || kind.APIVersion == "v1")
+	if !isImplied || hasRightVersion(ref) || kinds.IsCustom(ref) {
 		return obj
 	}
-	obj = generic.DeepCopy(obj)
+	if written, ok := obj.(*unstructured.Unstructured); ok { // its DeepCopy panics for an int
+		obj = &unstructured.Unstructured{Object: maps.Clone(written.Object)}
+	} else {
+		obj = generic.DeepCopy(obj)
+	}
 	obj.GetObjectKind().SetGroupVersionKind(schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
 	return obj
 }
@@ -88,11 +97,10 @@ func withVersionOfType(obj plan.Object) plan.Object {
 // removed, since the store has never checked it. The result is then nil.
 func (h *Host) correctVersion(now time.Time, stored plan.Object, apiVersion string) (plan.Object, error) {
 	ref := plan.RefTo(stored)
-	kind, _ := kinds.Named(ref.Kind)
 	fields := maps.Clone(objects.Fields(stored))
 	fields["apiVersion"] = apiVersion
-	// Of the kinds that the planners read, only an object that has had its Go type has a status.
-	mayBeInUse := fields["status"] != nil || !kind.Has(kinds.Exact)
+	// Of the kinds that the planners write, only an object that has had its Go type has a status.
+	mayBeInUse := fields["status"] != nil || !kinds.IsWorkload(ref) && indexedKinds[ref.Kind] == ""
 	if mayBeInUse && h.Store.Load(&unstructured.Unstructured{Object: fields}) == nil {
 		return h.Store.Get(ref)
 	}

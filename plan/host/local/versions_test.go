@@ -48,7 +48,11 @@ func TestWrongVersionHarmsNoStoredObject(t *testing.T) {
 		for _, wrong := range wrongVersions {
 			right := plan.RefTo(m.parse(text))
 			err := m.Apply(m.now, m.withVersion(text, wrong))
-			if kinds.IsWorkload(right) && !says(err, fmt.Sprintf("write %q", right.APIVersion)) {
+			want := ""
+			if kinds.IsWorkload(right) {
+				want = fmt.Sprintf("write %q", right.APIVersion)
+			}
+			if !says(err, want) {
 				t.Errorf("%s with %s gets %v", right, wrong, err)
 			}
 			m.Untidy()
@@ -125,6 +129,16 @@ func TestTypedNodeWithASloppyVersion(t *testing.T) {
 	m.apply(manifest("apps/v1", "DaemonSet", "name: agent", podsOf("agent", "v1")))
 	m.run()
 	if ready := get[*appsv1.DaemonSet](m, "agent").Status.NumberReady; ready != 1 {
+		t.Errorf("%d pods are ready", ready)
+	}
+}
+
+func TestUpdateWithoutAVersion(t *testing.T) {
+	m := newMachine(t)
+	m.start(database("default", "v1", 1))
+	m.must(nil, m.Apply(m.now, m.withVersion(database("default", "v1", 2), "")))
+	m.run()
+	if ready := get[*appsv1.StatefulSet](m, "db").Status.ReadyReplicas; ready != 2 {
 		t.Errorf("%d pods are ready", ready)
 	}
 }
