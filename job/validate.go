@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/kubeplan/kubeplan/internal/planner/indexset"
+	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
 )
 
@@ -78,10 +79,12 @@ func validateSelector(job *batchv1.Job, path *field.Path) field.ErrorList {
 		ownLabels = []string{batchv1.JobCompletionIndexAnnotation}
 	}
 	errs := speccheck.Selector(job.Spec.Selector, path.Child("selector"), ownLabels...)
-	selector, err := metav1.LabelSelectorAsSelector(job.Spec.Selector)
-	if err != nil || job.Spec.Selector == nil {
-		return errs
+	if len(errs) > 0 { // the conversion validates all labels again
+		if _, err := metav1.LabelSelectorAsSelector(job.Spec.Selector); err != nil || job.Spec.Selector == nil {
+			return errs
+		}
 	}
+	selector := owners.Matcher(job.Spec.Selector)
 	if !selector.Matches(labels.Set(given)) {
 		errs = append(errs, field.Invalid(path.Child("template", "metadata", "labels"), given, "`selector` does not match template `labels`"))
 	}
