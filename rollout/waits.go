@@ -40,7 +40,7 @@ func waits(
 	case d.Spec.Paused && (sets.new == nil || sum(sets.old, replicas) > 0):
 		wait(plan.WaitPerson, "the Deployment is paused: resume it to go on")
 	case stopped.isPartitionReached() && int(status.Replicas) == goal.pods && int(status.AvailableReplicas) == goal.pods:
-	case d.recreate && sets.oldPodsMayRun():
+	case sets.awaitOldPods:
 		wait(plan.WaitPodGone, "old pods still run: with the strategy Recreate, new pods start after they are gone")
 	case sets.new != nil && isDeleted(sets.new):
 		result.Actions = append(result.Actions, waitUntilGone(sets.new))
