@@ -137,7 +137,11 @@ func (s Schedule) first(c clock, from time.Time) time.Time {
 		if unit == 0 {
 			return shown.Add(-c.offset).In(s.location())
 		}
-		shown = shown.Truncate(unit).Add(unit)
+		if unit == time.Minute {
+			shown = s.skipMinutes(shown, 1)
+		} else {
+			shown = shown.Truncate(unit).Add(unit)
+		}
 	}
 	return time.Time{}
 }
@@ -150,9 +154,23 @@ func (s Schedule) last(c clock, until time.Time) time.Time {
 		if unit == 0 {
 			return shown.Add(-c.offset).In(s.location())
 		}
-		shown = shown.Truncate(unit).Add(-time.Minute)
+		if unit == time.Minute {
+			shown = s.skipMinutes(shown, -1)
+		} else {
+			shown = shown.Truncate(unit).Add(-time.Minute)
+		}
 	}
 	return time.Time{}
+}
+
+// skipMinutes moves forward (1) or backward (-1) to the nearest minute of the schedule, or until it
+// leaves the hour. That is much faster than to ask mismatch for each minute.
+func (s Schedule) skipMinutes(shown time.Time, direction int) time.Time {
+	minute := shown.Minute()
+	for 0 <= minute && minute < 60 && !contains(s.minutes, minute) {
+		minute += direction
+	}
+	return shown.Add(time.Duration(minute-shown.Minute()) * time.Minute)
 }
 
 // mismatch returns the largest unit of the shown time that does not match the schedule: a day, an
