@@ -14,8 +14,8 @@ import (
 const manualAnnotation = "cronjob.kubernetes.io/instantiate"
 
 // reportHandwritten names the fields that the planner needs, and that handwritten objects lack.
-func reportHandwritten(cj cronJob, status batchv1.CronJobStatus, observed Observed) plan.Result {
-	unowned := handwritten.Unowned(cj.owner, observed.Jobs)
+func reportHandwritten(cj cronJob, jobs observedJobs, status batchv1.CronJobStatus, observed Observed) plan.Result {
+	unowned := handwritten.Unowned(cj.owner, jobs.doubtful)
 	if policy := cj.Spec.ConcurrencyPolicy; policy != batchv1.ForbidConcurrent && policy != batchv1.ReplaceConcurrent {
 		return unowned
 	}
