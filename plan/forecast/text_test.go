@@ -1,8 +1,13 @@
 package forecast_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/plan/forecast"
 )
 
 // A report does not assume that a probe passes while it says that the probe fails.
@@ -56,5 +61,19 @@ func TestAdvice(t *testing.T) {
 		if comment := previewOf(t, test.base, test.change, "helm").Markdown(); strings.Count(comment, test.once) != 1 {
 			t.Errorf("want %q once in\n%s", test.once, comment)
 		}
+	}
+}
+
+// A report may become a public comment.
+func TestValueOfRefusedVariableIsNotShown(t *testing.T) {
+	cluster := running(t, deployment("", ""))
+	pod := cluster.List("Pod", "")[0].(*corev1.Pod)
+	*pod = *crashing(pod)
+	pod.Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{
+		Reason: "RunContainerError", Message: `environment variable value can't contain null(\x00): "TOKEN=hunter\x00"`,
+	}
+	report, err := json.Marshal(previewIn(t, cluster, deployment("", ""), forecast.Options{}))
+	if err != nil || !strings.Contains(string(report), "TOKEN") || strings.Contains(string(report), "hunter") {
+		t.Errorf("%v: %s", err, report)
 	}
 }

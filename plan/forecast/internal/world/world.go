@@ -12,6 +12,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/internal/redact"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -44,6 +45,7 @@ type Options struct {
 
 // New returns a cluster before the change.
 func New(cluster *snapshot.Cluster, options Options) *World {
+	cluster = redact.Values(cluster)
 	return &World{
 		Observed: cluster, Current: cluster, Options: options, knowledge: newKnowledge(),
 		Start: cluster.Now().Truncate(time.Second), // the API knows times in seconds

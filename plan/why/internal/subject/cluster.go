@@ -20,6 +20,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/internal/redact"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
@@ -86,7 +87,7 @@ type Cluster struct {
 }
 
 func NewCluster(cluster *snapshot.Cluster, settings Settings) *Cluster {
-	cluster = redacted(cluster)
+	cluster = redact.Values(cluster)
 	c := &Cluster{Cluster: cluster, Settings: settings, memos: map[any]any{}}
 	c.Scheduling = sync.OnceValue(func() *scheduling.Cluster { return scheduling.New(cluster, c.Lists) })
 	c.Owned = sync.OnceValue(func() map[types.UID][]plan.Object {

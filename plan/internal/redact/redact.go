@@ -1,4 +1,5 @@
-package subject
+// Package redact removes secret values from the messages in a cluster.
+package redact
 
 import (
 	"encoding/json"
@@ -20,9 +21,10 @@ import (
 // not matter how often the value was escaped.
 var quotedValue = regexp.MustCompile(`(environment variable(?: \w+ can't contain null)?[^" ]* \\*"[^"=]+)=(?:[^"\\]|\\.)*`)
 
-// redacted returns a cluster whose messages lack such values, which usually come from a Secret. An
-// answer would be too late for that: rules cut messages, and lose the words that mark the value.
-func redacted(cluster *snapshot.Cluster) *snapshot.Cluster {
+// Values returns a cluster whose messages lack the values of refused variables, which usually come
+// from a Secret. It works on the input, because a shortened message may lack the words that mark
+// the value. The given objects do not change.
+func Values(cluster *snapshot.Cluster) *snapshot.Cluster {
 	all := cluster.List("", "")
 	if !slices.ContainsFunc(all, quotesValue) {
 		return cluster
