@@ -7,11 +7,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/references"
 	"github.com/kubeplan/kubeplan/internal/objects"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/templates"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
@@ -60,6 +58,7 @@ func (p *change) checkContainers(m *apply.Rollout) (found finding.List) {
 	severity := finding.Note
 	for old, next := range world.Pairs(oldPod, pod) {
 		pairs++
+		found = append(found, p.checkExpansions(m.Ref, old, next)...)
 		var notes finding.List
 		old.Env, notes = p.unmovedVariables(m.Ref, old, next)
 		found = append(found, notes...)
@@ -91,22 +90,12 @@ func (p *change) checkContainers(m *apply.Rollout) (found finding.List) {
 
 // unmovedVariables returns the variables of an old container that envFrom does not provide now.
 func (p *change) unmovedVariables(workload plan.Ref, old, next corev1.Container) (left []corev1.EnvVar, notes finding.List) {
-	left = old.Env
-	for i, from := range next.EnvFrom {
-		for _, source := range pods.EnvSources(corev1.Container{EnvFrom: next.EnvFrom[i : i+1]}) {
-			ref := kinds.Ref(source.Kind, workload.Namespace, source.Name)
-			data := objects.DataOf(p.FindCurrent(ref))
-			left = generic.Without(left, func(v corev1.EnvVar) bool {
-				key, hasPrefix := strings.CutPrefix(v.Name, from.Prefix)
-				if !hasPrefix || slices.ContainsFunc(next.Env, func(other corev1.EnvVar) bool { return other.Name == v.Name }) {
-					return false
-				}
-				if data == nil {
-					notes.NotChecked("whether %s provides the variable %s, which %s no longer sets in env", ref, v.Name, workload)
-				}
-				_, isProvided := data[key]
-				return isProvided || data == nil
-			})
+	for _, v := range old.Env {
+		stays := slices.ContainsFunc(next.Env, func(other corev1.EnvVar) bool { return other.Name == v.Name })
+		if isProvided, unread := envFromProvides(p.FindCurrent, workload, next, v.Name); stays || !isProvided && unread == nil {
+			left = append(left, v)
+		} else if unread != nil {
+			notes.NotChecked("whether %s provides the variable %s, which %s no longer sets in env", unread, v.Name, workload)
 		}
 	}
 	return left, notes
