@@ -7,15 +7,12 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
 	"github.com/kubeplan/kubeplan/internal/input/release"
-	"github.com/kubeplan/kubeplan/internal/kube/endpoints"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
@@ -214,7 +211,7 @@ func versionsWith(definition map[string]any, flag string) []any {
 	})
 }
 
-// duplicateKeys finds a variable or a port that the change gives a container twice. The API server
+// duplicateKeys finds an entry, such as a variable, that the change writes twice. The API server
 // allows that, but the patches of kubectl and Helm may not, and a server-side apply never does.
 func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 	if !world.IsWorkload(step.Ref) || step.Manager == "" && (step.Live == nil || step.IsRecreated) {
@@ -237,23 +234,12 @@ func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 	return warn(step, reasons.DuplicateKey, words.Some(found)+". A server-side apply refuses duplicates, and a client-side patch may fail")
 }
 
-func duplicatesIn(manifest *unstructured.Unstructured) (found []string) {
-	pod := world.PodOf(manifest)
-	if pod == nil {
-		return nil
-	}
-	for _, c := range pods.Containers(pod) {
-		var keys []string
-		for _, variable := range c.Env {
-			keys = append(keys, "the environment variable "+variable.Name)
-		}
-		for _, port := range c.Ports {
-			keys = append(keys, fmt.Sprintf("the port %d/%s", port.ContainerPort, endpoints.Protocol(port.Protocol)))
-		}
-		for i, key := range keys {
-			if duplicate := fmt.Sprintf("container %s has %s twice", c.Name, key); slices.Contains(keys[:i], key) && !slices.Contains(found, duplicate) {
-				found = append(found, duplicate)
-			}
+func duplicatesIn(workload plan.Object) (found []string) {
+	count := map[string]int{}
+	for _, e := range entriesOf(workload) {
+		duplicate := e.owner + " has " + e.name + " twice"
+		if count[duplicate]++; count[duplicate] == 2 {
+			found = append(found, duplicate)
 		}
 	}
 	return found
@@ -273,7 +259,7 @@ func checkRepeatedKeys(p *change) (found finding.List) {
 				"%s: %s, and only the last value is used", origin.Place, origin.RepeatedKeys)
 		}
 	}
-	return found
+	return found.WithFix("Remove one of the two entries.")
 }
 
 // checkNamespaces reports the namespaces that neither the cluster nor the change has.

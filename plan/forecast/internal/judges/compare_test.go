@@ -58,6 +58,7 @@ func (t *trial) differences(p prediction, real outcome) (found []string) {
 				name, before.GetUID() != after.GetUID()))
 		default:
 			found = append(found, differentFields(name, p.Objects[name], after)...)
+			found = append(found, t.judgeLosses(p, after)...)
 		}
 	}
 	return found
@@ -73,7 +74,7 @@ var defaults = strings.Fields(`apiVersion=v1 backoffLimit=6 completionMode=NonIn
 	manualSelector=false maxSurge=25% maxUnavailable=1 maxUnavailable=25% parallelism=1 partition=0 path=/ periodSeconds=10
 	podManagementPolicy=OrderedReady podReplacementPolicy=TerminatingOrFailed progressDeadlineSeconds=600 protocol=TCP
 	replicas=1 restartPolicy=Always revisionHistoryLimit=10 schedulerName=default-scheduler scheme=HTTP sessionAffinity=None
-	successThreshold=1 suspend=false targetPort=0 targetPort=80 targetPort=81 terminationGracePeriodSeconds=30
+	successThreshold=1 suspend=false targetPort=0 targetPort=53 targetPort=80 targetPort=81 terminationGracePeriodSeconds=30
 	terminationMessagePath=/dev/termination-log terminationMessagePolicy=File timeoutSeconds=1 type=ClusterIP type=Opaque
 	type=RollingUpdate volumeMode=Filesystem whenDeleted=Retain whenScaled=Retain`)
 

@@ -27,12 +27,6 @@ var declared = []declaration{
 		},
 	},
 	{
-		name: "a client-side patch mixes up a variable that stands twice, of which preview warns",
-		covers: func(_ *trial, p prediction, difference string) bool {
-			return p.warns(reasons.DuplicateKey) && strings.Contains(difference, ".env.")
-		},
-	},
-	{
 		// Its next run fails.
 		name: "kubectl only warns if an update is invalid after the switch to a server-side apply",
 		covers: func(t *trial, _ prediction, difference string) bool {

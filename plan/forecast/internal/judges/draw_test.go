@@ -28,7 +28,7 @@ type variant struct {
 	values map[string]string
 }
 
-func newDraw(random *rand.Rand, namespace string, firstPort int) *draw {
+func newDraw(random *rand.Rand, shapes []shape, namespace string, firstPort int) *draw {
 	d := &draw{Rand: random, namespace: namespace, firstPort: firstPort}
 	isInstall := d.chance(0.1)
 	var old, next []variant
@@ -54,7 +54,7 @@ func newDraw(random *rand.Rand, namespace string, firstPort int) *draw {
 	d.Shuffle(len(next), func(i, j int) { next[i], next[j] = next[j], next[i] })
 	d.old, d.next = d.render(old), d.render(next)
 	if len(d.next) == 0 {
-		return newDraw(random, namespace, firstPort)
+		return newDraw(random, shapes, namespace, firstPort)
 	}
 	return d
 }
@@ -86,6 +86,7 @@ func (d *draw) variantOf(s shape, mayBeRisky bool) variant {
 // rarely is how likely some knobs change. Most such changes fail, and then only the verdict counts.
 var rarely = map[string]float64{
 	"selector": 0.05, "service": 0.08, "mode": 0.1, "role": 0.12, "type": 0.08, "name": 0.15, "hook": 0.15, "folder": 0.3,
+	"variables": 0.6, "containerPorts": 0.6, "servicePorts": 0.6, // these are the point of their shapes
 }
 
 func (d *draw) changed(old variant) variant {

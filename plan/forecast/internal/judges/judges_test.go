@@ -53,11 +53,18 @@ func TestTools(t *testing.T) {
 			t.Run("kept fields", func(t *testing.T) {
 				testKeptFields(&trial{T: t, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir()})
 			})
+			t.Run("advice for repeated keys", func(t *testing.T) {
+				testRepeatedAdvice(&trial{T: t, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir()})
+			})
 			for i := range *draws {
 				t.Run(fmt.Sprint(i), func(t *testing.T) {
 					t.Parallel()
 					random := rand.New(rand.NewPCG(*seed, uint64(i*len(judges)+number)))
-					d := newDraw(random, fmt.Sprint(j.name, "-", i), 30000+2*(i%1000))
+					from := shapes
+					if i%3 == 2 {
+						from = repeatedShapes
+					}
+					d := newDraw(random, from, fmt.Sprint(j.name, "-", i), 30000+2*(i%1000))
 					trial := &trial{
 						T: t, draw: d, judge: j, cluster: cluster, kubeconfig: kubeconfig, folder: t.TempDir(), counts: counts,
 					}

@@ -1,0 +1,55 @@
+package forecast_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestRepeatedKeys(t *testing.T) {
+	const a, override, b = "{name: A, value: hunter1},", "{name: A, value: hunter2},", "{name: B, value: hunter1},"
+	const tcp, udp = "{name: tcp, port: 53},", "{name: udp, port: 53, protocol: UDP},"
+	const admin, lost = "{name: admin, port: 80},", "warning DuplicateKey Deployment web"
+	env := func(variables string) string { return deployment("", "env: ["+variables+"],") }
+	ports := func(ports string) string {
+		return deployment("", "ports: ["+strings.ReplaceAll(ports, "port", "containerPort")+"],")
+	}
+	service := func(ports string) string { return object("v1", "Service", "name: dns", "spec: {ports: ["+ports+"]}") }
+	spread := func(modes ...string) string {
+		list := ""
+		for _, mode := range modes {
+			list += "{topologyKey: kubernetes.io/hostname, maxSkew: 9, whenUnsatisfiable: " + mode + "},"
+		}
+		return deployment("topologySpreadConstraints: ["+list+"],", "")
+	}
+	renamed := strings.Replace(env(a+b), "name: app", "name: main", 1)
+	// A server-side apply tells these entries apart.
+	twins := []expectation{
+		{name: "UDP is added", base: ports(tcp), change: ports(tcp + udp), findings: lost + ", " + lost, says: "not have the port 53/UDP"},
+		{name: "UDP is removed", base: ports(udp + tcp), change: ports(tcp), findings: lost, says: "not have the port 53/TCP"},
+		{name: "both stay", base: ports(tcp + udp), change: next(ports(tcp + udp))},
+		{name: "both are removed", base: ports(admin + tcp + udp), change: ports(admin)},
+		{name: "a constraint", base: spread("DoNotSchedule", "ScheduleAnyway"), change: spread("DoNotSchedule"), findings: lost},
+		{
+			name: "a Service", base: service(admin + udp + tcp), change: service(admin + tcp),
+			findings: "warning DuplicateKey Service dns", says: "kubectl replace",
+		},
+	}
+	for _, tool := range []string{"kubectl", "helm3", "argocd"} {
+		expect(t, tool, twins)
+		expect(t, tool, []expectation{
+			{name: "an override stays", base: env(a + b + override), change: next(env(a + b + override))},
+			{name: "it is removed", base: env(a + b + override), change: env(a + b), findings: lost + ", " + restricted, never: "hunter"},
+			{name: "as advised", base: env(a + b + override), change: renamed, findings: restricted},
+			{
+				name: "the patch fails", base: env(a + b + override), change: strings.ReplaceAll(env(a+b+override), "hunter", "hunter0"),
+				findings: "refusal DuplicateKey Deployment web", never: "hunter",
+			},
+		})
+	}
+	for i := range twins {
+		twins[i].findings, twins[i].says = "", ""
+	}
+	for _, tool := range []string{"server-side", "helm4", "flux"} {
+		expect(t, tool, twins)
+	}
+}
