@@ -73,6 +73,13 @@
 // from the stringData of a Secret counts as removed, although it stays until the Secret is created
 // again.
 //
+// Known limitation: the forecast for a list with a repeated key can be wrong in three cases.
+//
+//   - If the version of Helm is unknown, it assumes a client-side patch. So it may refuse a change
+//     that Helm 4 accepts. Name the version.
+//   - A base lacks the default protocol of container ports. Use a saved or a live cluster.
+//   - It may keep a repeated variable that a server-side apply removes.
+//
 // A dry run sees the old cluster. Its refusal does not count if the change first modifies the
 // cause, such as a quota or a policy.
 //
