@@ -547,7 +547,7 @@ func upgradeInSteps(o *operator) {
 	}
 }
 
-// An upgrade goes on in SetStatus, as docs/embedding.md advises. No step begins before the last one
+// An upgrade goes on in SetStatus, as its comment advises. No step begins before the last one
 // has reached all pods.
 func stepsReachAllPods(o *operator) {
 	next := map[string]string{"": "prepare", "prepare": "migrate", "migrate": "finish"}
