@@ -9,11 +9,13 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -125,4 +127,27 @@ func TestCustomResource(t *testing.T) {
 		}
 		return ""
 	})
+}
+
+// testShopExample runs the operator of ExampleController_customResource.
+func testShopExample(n tenant) {
+	mgr := emptyManager(n.t, n.Config, func(options *ctrl.Options) {
+		options.Scheme = runtime.NewScheme() // the example adds to it, while other tests run
+		succeed(n.t, clientgoscheme.AddToScheme(options.Scheme))
+		options.Cache.DefaultNamespaces = map[string]cache.Config{n.namespace: {}}
+	})
+	succeed(n.t, addShops(mgr))
+	n.t.Cleanup(n.Run(mgr))
+	shop := &Shop{ObjectMeta: n.widget().ObjectMeta, Spec: ShopSpec{Replicas: 2, Image: "server:1"}}
+	awaitReady := func(want metav1.ConditionStatus) {
+		n.await("Ready to be "+string(want), func() bool {
+			n.refresh(shop)
+			isObserved := shop.Status.ObservedGeneration == shop.Generation
+			return isObserved && meta.IsStatusConditionPresentAndEqual(shop.Status.Conditions, "Ready", want)
+		})
+	}
+	n.create(shop)
+	awaitReady(metav1.ConditionTrue)
+	n.patch(shop, `{"spec": {"image": "unready"}}`)
+	awaitReady(metav1.ConditionFalse)
 }
