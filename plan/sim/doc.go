@@ -1,6 +1,6 @@
 // Package sim is a Kubernetes cluster in memory, on virtual time: an API server (package
-// apiserver), a scheduler, kubelets and other components (package components), and hosts that run
-// planners. The tests of this module use it, and you can use it to test your own planners and
+// [apiserver]), a scheduler, kubelets and other components (package [components]), and hosts that
+// run planners. The tests of this module use it, and you can use it to test your own planners and
 // operators.
 //
 //	c := sim.New(sim.Options{Nodes: 3})
@@ -45,7 +45,7 @@
 //   - Validation, which tolerates most missing fields. So a test can leave out what it does not
 //     need, such as the handler of a probe.
 //
-// internal/conformance/rules compares these rules with the code of Kubernetes on random input. The
+// The [conformance tests] compare these rules with the code of Kubernetes on random input. The
 // validation accepts a few invalid manifests. The other rules have one known difference: topology
 // spread constraints always ignore terminating pods, and count no pods if the selector is empty.
 // The scheduler does neither while it evaluates a preemption or adds nominated pods.
@@ -75,4 +75,6 @@
 //
 // The simulated kubelet also runs no probes and no hooks, records no events, and waits for each
 // claim of a pod, even if no container mounts it.
+//
+// [conformance tests]: https://github.com/kubeplan/kubeplan/blob/main/internal/conformance/README.md
 package sim
