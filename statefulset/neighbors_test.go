@@ -41,11 +41,11 @@ var neighbors = plannertest.Histories(20, playNeighbors)
 func TestGuaranteeNeighborsKeepApart(t *testing.T) {
 	neighbors.Check(t, "NeighborsKeepApart", plannertest.Mutant{
 		Name: "takes the pods of others for orphans",
-		Bug: plannertest.Seeing(func(pod *corev1.Pod, workload plan.Object) {
+		Bug: plannertest.Overwriting(plannertest.Seeing(func(pod *corev1.Pod, workload plan.Object) {
 			if _, isSet := workload.(*appsv1.StatefulSet); isSet && !metav1.IsControlledBy(pod, workload) {
 				pod.OwnerReferences = nil
 			}
-		}),
+		})),
 	})
 }
 

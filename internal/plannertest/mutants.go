@@ -140,6 +140,27 @@ func Seeing(change func(pod *corev1.Pod, workload plan.Object)) Bug {
 	})
 }
 
+// Overwriting makes a mutant whose updates store the wrong objects that the bug has observed.
+// Otherwise a host stores only the change from Before to After.
+func Overwriting(bug Bug) Bug {
+	return func(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		result, err := bug(healthy, workload, observed)
+		for i, action := range result.Actions {
+			update, isUpdate := action.(plan.Update)
+			if !isUpdate {
+				continue
+			}
+			for _, obj := range observed.List(update.Target().Kind) {
+				if obj.GetUID() == update.Before.GetUID() {
+					update.Before = obj
+				}
+			}
+			result.Actions[i] = update
+		}
+		return result, err
+	}
+}
+
 // Misreading makes a mutant that plans for another spec than the workload has.
 func Misreading[W plan.Object](change func(W)) Bug {
 	return func(healthy Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
