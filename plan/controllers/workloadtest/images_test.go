@@ -69,6 +69,30 @@ func TestSettleAfterNewImage(t *testing.T) {
 	expect(t, containersOf(get(t, c, pod)), "web:2 ready=true restarts=1")
 }
 
+func TestFakeKeepsARestartThatTheTestReports(t *testing.T) {
+	c := fake.NewClientBuilder().Build()
+	cluster := workloadtest.Fake(t, c)
+	pod := &corev1.Pod{ObjectMeta: named, Spec: template("web:1").Spec}
+	check(t, c.Create(t.Context(), pod))
+	cluster.Settle()
+
+	pod = get(t, c, pod)
+	pod.Spec.Containers[0].Image = "web:2"
+	check(t, c.Update(t.Context(), pod))
+	pod.Status.ContainerStatuses[0].Image = "web:2"
+	pod.Status.ContainerStatuses[0].RestartCount++
+	check(t, c.Status().Update(t.Context(), pod))
+	cluster.Settle()
+	expect(t, containersOf(get(t, c, pod)), "web:2 ready=true restarts=1")
+
+	// The simulated kubelet still notices the next image.
+	pod = get(t, c, pod)
+	pod.Spec.Containers[0].Image = "web:1"
+	check(t, c.Update(t.Context(), pod))
+	cluster.Settle()
+	expect(t, containersOf(get(t, c, pod)), "web:1 ready=true restarts=2")
+}
+
 // inPlace runs two pods, and changes the image of the next one unless it waits for a pod.
 func inPlace(waitsFor func(*corev1.Pod) bool) faulty {
 	return func(ctx context.Context, c client.Client, resource *corev1.ConfigMap) error {

@@ -37,6 +37,9 @@ func (k *Kubelets) advance(c container, begin, now time.Time) (next time.Time) {
 		return next
 	}
 	old := k.imageOf(c, image)
+	if old != image && c.Image == image { // a test has written the status of the restart itself
+		old, c.ContainerID = image, idPrefix+image
+	}
 	if c.mayBeReplaced() && (old != image || c.awaitsNewImage()) {
 		if next, hasStarted := k.replace(c, old, image, now); !hasStarted {
 			return next
