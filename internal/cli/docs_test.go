@@ -12,18 +12,27 @@ import (
 
 // pages returns the Markdown files of the project, and changes to its root.
 func pages(t *testing.T) (files []string) {
+	files = filesWith(t, ".md")
+	if !slices.Contains(files, "README.md") {
+		t.Fatal(files)
+	}
+	return files
+}
+
+// filesWith goes to the root of the repository, and returns the files with an extension.
+func filesWith(t *testing.T, extension string) (files []string) {
 	t.Chdir("../..")
 	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && (entry.Name() == "testdata" || entry.Name() == ".git") && entry.IsDir() {
 			return filepath.SkipDir
 		}
-		if filepath.Ext(path) == ".md" {
+		if filepath.Ext(path) == extension {
 			files = append(files, path)
 		}
 		return err
 	})
-	if err != nil || !slices.Contains(files, "README.md") {
-		t.Fatal(files, err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	return files
 }
@@ -39,21 +48,41 @@ var (
 func TestLinks(t *testing.T) {
 	for _, page := range pages(t) {
 		for _, match := range link.FindAllStringSubmatch(codeBlock.ReplaceAllString(read(t, page), ""), -1) {
-			file, anchor, hasAnchor := strings.Cut(match[1], "#")
+			file, anchor, _ := strings.Cut(match[1], "#")
 			if file = filepath.Join(filepath.Dir(page), file); strings.HasPrefix(match[1], "#") {
 				file = page
 			}
-			if _, err := os.Stat(file); err != nil {
-				t.Errorf("%s: %v", page, err)
-				continue
-			}
-			isTarget := func(heading []string) bool {
-				return regexp.MustCompile(`[^\w-]`).ReplaceAllString(strings.ReplaceAll(strings.ToLower(heading[1]), " ", "-"), "") == anchor
-			}
-			if hasAnchor && !slices.ContainsFunc(heading.FindAllStringSubmatch(read(t, file), -1), isTarget) {
-				t.Errorf("%s: %s has no heading #%s", page, file, anchor)
-			}
+			checkLink(t, page, file, anchor)
 		}
+	}
+}
+
+// linkInComment leads from a package page to a file of the repository.
+var linkInComment = regexp.MustCompile(`// .*https://github\.com/kubeplan/kubeplan/(?:blob|tree)/main/([\w./-]*\w)(?:#([\w-]+))?`)
+
+func TestLinksOfComments(t *testing.T) {
+	checked := 0
+	for _, source := range filesWith(t, ".go") {
+		for _, match := range linkInComment.FindAllStringSubmatch(read(t, source), -1) {
+			checkLink(t, source, match[1], match[2])
+			checked++
+		}
+	}
+	if checked < 20 {
+		t.Errorf("only %d links were found", checked)
+	}
+}
+
+func checkLink(t *testing.T, source, file, anchor string) {
+	if _, err := os.Stat(file); err != nil {
+		t.Errorf("%s: %v", source, err)
+		return
+	}
+	isTarget := func(heading []string) bool {
+		return regexp.MustCompile(`[^\w-]`).ReplaceAllString(strings.ReplaceAll(strings.ToLower(heading[1]), " ", "-"), "") == anchor
+	}
+	if anchor != "" && !slices.ContainsFunc(heading.FindAllStringSubmatch(read(t, file), -1), isTarget) {
+		t.Errorf("%s: %s has no heading #%s", source, file, anchor)
 	}
 }
 
