@@ -90,7 +90,7 @@ type Shop struct {
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	Spec ShopSpec `json:"spec"`
-	// +kubebuilder:default={observedGeneration: -1}
+	// +kubebuilder:default={observedGeneration:-1}
 	Status ShopStatus `json:"status,omitzero"`
 }
 
