@@ -116,6 +116,9 @@ func failsBetween(from, until time.Duration, message string) func(*waitStub, []s
 	}
 }
 
+// refusedVariable is how older versions of runc refuse a binary value.
+const refusedVariable = `runc create failed: environment variable value can't contain null(\x00): "TOKEN=hunter\x00": unknown`
+
 var waitImages = map[string]components.Behavior{
 	"":          {Ready: 8 * time.Second},
 	"slow":      {Ready: 4 * time.Minute},
@@ -129,6 +132,7 @@ var waitImages = map[string]components.Behavior{
 	"recovers":  {Run: time.Second, Ready: 8 * time.Second, ExitCodes: []int32{1}},
 	"private":   {Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull", Message: "unexpected status: 401 Unauthorized"}},
 	"invalid":   {Waiting: &corev1.ContainerStateWaiting{Reason: "InvalidImageName", Message: "couldn't parse image name"}},
+	"binary":    {Waiting: &corev1.ContainerStateWaiting{Reason: "RunContainerError", Message: refusedVariable}},
 	"attaching": {Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}},
 }
 
