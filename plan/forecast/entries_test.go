@@ -53,3 +53,28 @@ func TestRepeatedKeys(t *testing.T) {
 		expect(t, tool, twins)
 	}
 }
+
+// Helm 3 sends a patch, and Helm 4 does not. So neither outcome is a verdict.
+func TestRepeatedKeysWithUnknownHelm(t *testing.T) {
+	const tcp, udp = "{name: tcp, containerPort: 53},", "{name: udp, containerPort: 53, protocol: UDP},"
+	const admin, twin = "{name: admin, containerPort: 80},", "{name: twin, containerPort: 53},"
+	const lost, question = "warning DuplicateKey Deployment web", "--apply-with helm3 or helm4"
+	ports := func(ports string) string { return deployment("", "ports: ["+ports+"],") }
+	service := object("v1", "Service", "name: dns", "spec: {selector: {app: web}, ports: [{port: 53, targetPort: tcp}]}")
+	expect(t, "helm", []expectation{
+		{name: "both stay", base: ports(tcp + udp), change: next(ports(tcp + udp)), never: question},
+		{name: "only the order differs", base: ports(tcp + udp), change: ports(tcp + admin + udp), says: question},
+		{
+			name: "only the patch is refused", base: ports(tcp + udp), change: ports(udp + tcp),
+			findings: lost + ", warning Refused Deployment web", says: "as by Helm 3, the object is refused",
+		},
+		{
+			name: "only the patch loses the endpoints", base: service + ports(udp+tcp), change: service + ports(tcp),
+			findings: lost, says: question,
+		},
+		{
+			name: "only a client can have installed the base", base: service + ports(tcp+twin), change: service + ports(tcp),
+			findings: "failure EndpointsLost Service dns, " + lost, never: question,
+		},
+	})
+}

@@ -35,14 +35,36 @@ func withConditions(found finding.List, r, onServer *apply.Request, index int) f
 	isAlike := func(f finding.Finding) bool { return f.Reason == theirs.Reason }
 	switch {
 	case own != nil && theirs == nil:
-		nameCondition(own, "with a client-side merge, as by Helm 3")
-	case own != nil || theirs == nil:
+		nameCondition(own, onClient)
+	case own != nil:
+		return found
+	case theirs == nil:
+		return withPatchConditions(found, r, step, other)
 	case slices.ContainsFunc(found, isAlike): // the warning names the condition already
 		found[slices.IndexFunc(found, isAlike)].Fix += askForVersion
 	case invalidity(step.Merged, step) == nil:
 		nameCondition(theirs, "with a server-side apply, as in a release that Helm 4 has installed")
 		found = append(found, *theirs)
 	}
+	return found
+}
+
+// withPatchConditions handles a manifest that passes the checks in both ways. A client-side patch
+// may still mix up its entries. Then the simulation takes the server-side apply of that step, so
+// that no verdict rests on a guess.
+func withPatchConditions(found finding.List, r *apply.Request, step, onServer *release.Step) finding.List {
+	if step.Live == nil || len(duplicatesIn(step.Live)) > 0 { // only a client has written duplicates
+		return found
+	}
+	if refusal := firstRefusal(r, step); refusal != nil {
+		nameCondition(refusal, onClient)
+		found = append(found, *refusal)
+	} else if slices.Equal(mergedEntries(step), mergedEntries(onServer)) {
+		return found
+	}
+	*step = *onServer
+	found.NotChecked("how %s behaves %s, which stores other entries in its lists, or another order. "+
+		"The forecast assumes a server-side apply.%s", step.Ref, onClient, askForVersion)
 	return found
 }
 
@@ -61,5 +83,7 @@ func nameCondition(f *finding.Finding, condition string) {
 	f.Severity, f.Message = finding.Warning, condition+", the object is refused: "+f.Message
 	f.Fix += askForVersion
 }
+
+const onClient = "with a client-side merge, as by Helm 3"
 
 const askForVersion = " To get a verdict, name the version: --apply-with helm3 or helm4."

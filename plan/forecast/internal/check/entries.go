@@ -72,16 +72,21 @@ func entriesOf(obj plan.Object) (all []entry) {
 	return all
 }
 
+// mergedEntries returns the entries that a step stores.
+func mergedEntries(step *release.Step) []entry {
+	merged, err := step.Merged()
+	if err != nil {
+		return entriesOf(step.Manifest) // no entry is lost, because the simulation refuses the object
+	}
+	return entriesOf(merged)
+}
+
 // lostEntries finds the entries of a manifest that a client-side patch does not store as written.
 func lostEntries(r *apply.Request, step *release.Step) (found finding.List) {
 	if step.Manager != "" || step.Live == nil || r.IsMerged || !world.IsWorkload(step.Ref) && step.Ref.Kind != "Service" {
 		return nil
 	}
-	merged, err := step.Merged()
-	if err != nil {
-		return nil // the simulation reports it
-	}
-	wanted, live, stored := entriesOf(step.Manifest), entriesOf(step.Live), entriesOf(merged)
+	wanted, live, stored := entriesOf(step.Manifest), entriesOf(step.Live), mergedEntries(step)
 	for _, e := range wanted {
 		count := func(all []entry) int {
 			return len(generic.Filter(all, func(other entry) bool { return other.owner == e.owner && other.key == e.key }))
@@ -91,7 +96,8 @@ func lostEntries(r *apply.Request, step *release.Step) (found finding.List) {
 			continue
 		}
 		f := found.Add(finding.Warning, reasons.DuplicateKey, step.Ref,
-			"%s will not have %s as the manifest has it. A client-side patch deletes or mixes up entries that share the key %v",
+			"after a client-side patch, %s will not have %s as the manifest has it. "+
+				"The patch deletes or mixes up entries that share the key %v",
 			e.owner, e.name, e.key)
 		f.Fix = replaceObject
 		if strings.HasPrefix(e.owner, "container") {
