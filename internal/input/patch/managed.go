@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -37,11 +38,11 @@ func WithoutDropped(stored plan.Object, isOwn Manager, manifest []byte, isServer
 	}
 	for _, owned := range own {
 		current = drop(current, applied, owned, others)
-		dropAtomic(current, applied, owned)
+		dropAtomic(current, applied, owned, isServerSide)
 	}
 	for _, owned := range others {
 		if isServerSide {
-			dropAtomic(current, applied, owned)
+			dropAtomic(current, applied, owned, isServerSide)
 		}
 	}
 	data, err := json.Marshal(current)
@@ -142,19 +143,30 @@ func isAtomic(path string) bool {
 	return strings.HasSuffix(strings.ToLower(path), "selector") || strings.HasSuffix(path, "Ref")
 }
 
-// dropAtomic removes the maps that a manifest replaces as a whole.
-func dropAtomic(current, applied any, owned fieldSet) {
+// dropAtomic removes what a manifest replaces as a whole: atomic maps and, in a server-side apply,
+// the items that repeat a key. The item of the manifest takes the place of the first of them.
+func dropAtomic(current, applied any, owned fieldSet, isServerSide bool) any {
 	for key := range owned {
 		inner, _ := owned[key].(map[string]any)
-		fields, _ := current.(map[string]any)
-		switch name, isField := strings.CutPrefix(key, "f:"); {
-		case child(applied, key) == nil:
-		case isField && len(inner) == 0 && isAtomic(name):
-			delete(fields, name)
-		default:
-			dropAtomic(child(current, key), child(applied, key), inner)
+		stored, wanted := child(current, key), child(applied, key)
+		if stored == nil || wanted == nil {
+			continue
+		}
+		stored = dropAtomic(stored, wanted, inner, isServerSide)
+		switch value := current.(type) {
+		case map[string]any:
+			if name := strings.TrimPrefix(key, "f:"); len(inner) == 0 && isAtomic(name) {
+				delete(value, name)
+			} else {
+				value[name] = stored
+			}
+		case []any:
+			if rest := generic.Without(value, hasKey(key)); isServerSide && len(value)-len(rest) > 1 {
+				current = slices.Insert(rest, slices.IndexFunc(value, hasKey(key)), wanted)
+			}
 		}
 	}
+	return current
 }
 
 // child returns the field or the item that a key of a fieldSet names, or nil.
@@ -164,7 +176,7 @@ func child(value any, key string) any {
 		return fields[name]
 	}
 	items, _ := value.([]any)
-	if at := indexOf(items, key); at >= 0 {
+	if at := slices.IndexFunc(items, hasKey(key)); at >= 0 {
 		return items[at]
 	}
 	return nil
@@ -193,45 +205,38 @@ func below(key string, sets ...fieldSet) (found []fieldSet) {
 // drop removes from a value what only the manager owns, and what the manifest does not have.
 func drop(current, applied any, owned fieldSet, others []fieldSet) any {
 	for key := range owned {
-		own, shared := below(key, owned), below(key, others...)
-		if len(own) == 0 {
+		inner, isSet := owned[key].(map[string]any)
+		stored, wanted, shared := child(current, key), child(applied, key), below(key, others...)
+		if !isSet || stored == nil {
 			continue
 		}
+		isDropped := wanted == nil && len(shared) == 0
 		switch value := current.(type) {
 		case map[string]any:
-			name, isField := strings.CutPrefix(key, "f:")
-			fields, _ := applied.(map[string]any)
-			switch {
-			case !isField || value[name] == nil:
-			case fields[name] == nil && len(shared) == 0:
+			if name := strings.TrimPrefix(key, "f:"); isDropped {
 				delete(value, name)
-			default:
-				value[name] = drop(value[name], fields[name], own[0], shared)
+			} else {
+				value[name] = drop(stored, wanted, inner, shared)
 			}
 		case []any:
-			items, _ := applied.([]any)
-			at, inManifest := indexOf(value, key), indexOf(items, key)
-			switch {
-			case at < 0:
-			case inManifest >= 0:
-				value[at] = drop(value[at], items[inManifest], own[0], shared)
-			case len(shared) == 0:
-				current = slices.Delete(value, at, at+1)
+			if isDropped {
+				current = slices.DeleteFunc(value, hasKey(key))
+			} else if wanted != nil {
+				drop(stored, wanted, inner, shared) // an item is never a list, so it changes in place
 			}
 		}
 	}
 	return current
 }
 
-// indexOf finds the item of a list that a key of a fieldSet names. A manifest may leave out a part
-// of the key that has a default, such as the protocol of a port.
-func indexOf(list []any, key string) int {
+// hasKey returns a test for the items of a list that a key of a fieldSet names. A manifest may
+// leave out a part of the key that has a default, such as the protocol of a port.
+func hasKey(key string) func(item any) bool {
 	var id any
-	if len(key) < 2 || json.Unmarshal([]byte(key[2:]), &id) != nil {
-		return -1
-	}
+	_, encoded, _ := strings.Cut(key, ":")
+	_ = json.Unmarshal([]byte(encoded), &id) // the key "." names no item
 	fields, hasFields := id.(map[string]any)
-	return slices.IndexFunc(list, func(item any) bool {
+	return func(item any) bool {
 		have, _ := item.(map[string]any)
 		for name, value := range fields {
 			if !reflect.DeepEqual(have[name], value) && (have[name] != nil || name != "protocol" || value != "TCP") {
@@ -239,5 +244,5 @@ func indexOf(list []any, key string) int {
 			}
 		}
 		return hasFields || reflect.DeepEqual(item, id)
-	})
+	}
 }

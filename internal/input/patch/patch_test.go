@@ -1,12 +1,14 @@
 package patch_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
@@ -107,6 +109,41 @@ func TestServerSideKeepsThePlaceOfForeignItems(t *testing.T) {
 		applied, err := patch.ServerSide(decode(t, withVariables(test.stored)), withVariables(test.last), withVariables(test.manifest))
 		if err != nil || !equality.Semantic.DeepEqual(decode(t, applied), decode(t, withVariables(test.want))) {
 			t.Errorf("%+v: got %s (%v)", test, applied, err)
+		}
+	}
+}
+
+// managedFields have one entry for all items with the same key.
+func TestServerSideReplacesRepeatedItems(t *testing.T) {
+	const a, override, foreign = "{name: A, value: a},", "{name: A, value: b},", "{name: DEBUG},"
+	const managers = `[{"fieldsV1": {"f:spec": {"f:template": {"f:spec": {"f:containers": {
+		"k:{\"name\":\"app\"}": {"f:env": {"k:{\"name\":\"A\"}": {}}}}}}}}}]`
+	withVariables := func(variables string) []byte {
+		return deployment(t, "{template: {spec: {containers: [{name: app, env: ["+variables+"]}]}}}")
+	}
+	var entries []metav1.ManagedFieldsEntry
+	if err := json.Unmarshal([]byte(managers), &entries); err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct {
+		name, manifest, want string
+		isOwn                bool
+	}{
+		{name: "one stays", isOwn: true, manifest: override, want: override + foreign},
+		{name: "both are dropped", isOwn: true, want: foreign},
+		{name: "those of another manager are replaced", manifest: a, want: a + foreign},
+		{name: "those of another manager stay", want: a + foreign + override},
+	} {
+		stored := decode(t, withVariables(a+foreign+override))
+		stored.SetManagedFields(entries)
+		isOwn := func(metav1.ManagedFieldsEntry) bool { return test.isOwn }
+		got, err := patch.WithoutDropped(stored, isOwn, withVariables(test.manifest), true)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got.SetManagedFields(nil)
+		if !equality.Semantic.DeepEqual(got, decode(t, withVariables(test.want))) {
+			t.Errorf("%s: got %v", test.name, got)
 		}
 	}
 }
