@@ -127,12 +127,11 @@ func changed(path string, owned fieldSet, current, applied, excused any) (paths 
 		return []string{path}
 	}
 	for _, key := range slices.Sorted(maps.Keys(owned)) {
-		inner, _ := owned[key].(map[string]any)
 		step := "[" + strings.Trim(key[min(2, len(key)):], "{}") + "]"
 		if name, isField := strings.CutPrefix(key, "f:"); isField {
 			step = "." + name
 		}
-		paths = append(paths, changed(path+step, inner, child(current, key), child(applied, key), child(excused, key))...)
+		paths = append(paths, changed(path+step, owned[key], child(current, key), child(applied, key), child(excused, key))...)
 	}
 	return paths
 }
@@ -146,8 +145,7 @@ func isAtomic(path string) bool {
 // dropAtomic removes what a manifest replaces as a whole: atomic maps and, in a server-side apply,
 // the items that repeat a key. The item of the manifest takes the place of the first of them.
 func dropAtomic(current, applied any, owned fieldSet, isServerSide bool) any {
-	for key := range owned {
-		inner, _ := owned[key].(map[string]any)
+	for key, inner := range owned {
 		stored, wanted := child(current, key), child(applied, key)
 		if stored == nil || wanted == nil {
 			continue
@@ -184,7 +182,7 @@ func child(value any, key string) any {
 
 // fieldSet is a tree of fields in the format FieldsV1. A key "f:NAME" is a field, "k:{...}" is the
 // item of a list with these fields, and "v:VALUE" is the item of a set.
-type fieldSet map[string]any
+type fieldSet map[string]fieldSet
 
 func fieldsOf(entry metav1.ManagedFieldsEntry) (set fieldSet) {
 	data, _ := json.Marshal(entry.FieldsV1)
@@ -195,7 +193,7 @@ func fieldsOf(entry metav1.ManagedFieldsEntry) (set fieldSet) {
 // below returns the subtrees of the sets that have a key.
 func below(key string, sets ...fieldSet) (found []fieldSet) {
 	for _, set := range sets {
-		if inner, ok := set[key].(map[string]any); ok {
+		if inner, ok := set[key]; ok {
 			found = append(found, inner)
 		}
 	}
@@ -204,10 +202,9 @@ func below(key string, sets ...fieldSet) (found []fieldSet) {
 
 // drop removes from a value what only the manager owns, and what the manifest does not have.
 func drop(current, applied any, owned fieldSet, others []fieldSet) any {
-	for key := range owned {
-		inner, isSet := owned[key].(map[string]any)
+	for key, inner := range owned {
 		stored, wanted, shared := child(current, key), child(applied, key), below(key, others...)
-		if !isSet || stored == nil {
+		if stored == nil {
 			continue
 		}
 		isDropped := wanted == nil && len(shared) == 0
