@@ -18,6 +18,11 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
+// RecentEvent returns the last recent event of an object that has one of the reasons, or nil.
+func (cluster *Cluster) RecentEvent(obj plan.Object, reasons ...string) *corev1.Event {
+	return events.Last(cluster.Events(obj), cluster.Now().Add(-events.Recently), reasons...)
+}
+
 // LastWarning returns the newest Warning about an object that still holds, nil if there is none.
 func (cluster *Cluster) LastWarning(obj plan.Object) *corev1.Event {
 	return append(cluster.Warnings(obj, cluster.Now().Add(-events.Recently)), nil)[0]
