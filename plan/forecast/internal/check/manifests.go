@@ -272,8 +272,7 @@ func checkNamespaces(p *change) (found finding.List) {
 		isNeeded := slices.ContainsFunc(p.Release.Steps, func(s *release.Step) bool {
 			return s.Ref.Namespace == name && kinds.IsBuiltIn(s.Ref) // a custom resource may have no namespace
 		})
-		exists := p.FindObserved(ref) != nil || len(p.Observed.List("", name)) > 0 ||
-			slices.ContainsFunc(p.Release.Steps, func(s *release.Step) bool { return s.Ref == ref })
+		exists := p.FindObserved(ref) != nil || len(p.Observed.List("", name)) > 0 || p.stepOf(ref) != nil
 		const missing = "the namespace does not exist, and the change does not create it"
 		switch tool := p.Release.Tool; {
 		case exists || !isNeeded:
