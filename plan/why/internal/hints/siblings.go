@@ -31,7 +31,7 @@ func CompareSiblings(p subject.Pod, found *finding.Finding) {
 	}
 	isSibling := func(pod *corev1.Pod) bool {
 		const revision = appsv1.ControllerRevisionHashLabelKey
-		return pod != p.Pod && objects.ControllerOf(pod) == objects.ControllerOf(p.Pod) &&
+		return pod != p.Pod && p.HasSameController(pod) &&
 			pod.Labels[revision] == p.Labels[revision]
 	}
 	evidence := p.Cluster.Evidence(p.Workload)
