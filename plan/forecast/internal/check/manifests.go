@@ -220,8 +220,7 @@ func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 	all := duplicatesIn(step.Manifest)
 	found := all
 	if len(all) > 0 && step.Previous != nil {
-		old := duplicatesIn(step.Previous)
-		found = generic.Without(all, func(duplicate string) bool { return slices.Contains(old, duplicate) })
+		found = uncovered(all, duplicatesIn(step.Previous))
 	}
 	switch {
 	case step.Manager != "" && (len(found) > 0 || len(all) > 0 && step.TakesOver()):
