@@ -78,3 +78,13 @@ func TestRepeatedKeysWithUnknownHelm(t *testing.T) {
 		},
 	})
 }
+
+// The patch sets only a protocol that differs from the stored one, so the default counts.
+func TestBaseHasDefaultProtocol(t *testing.T) {
+	expect(t, "kubectl", []expectation{{
+		name:     "the first port becomes the one for UDP",
+		base:     deployment("", "ports: [{name: tcp, containerPort: 53}, {name: twin, containerPort: 53}],"),
+		change:   deployment("", "ports: [{name: tcp, containerPort: 53, protocol: TCP}, {name: udp, containerPort: 53, protocol: UDP}],"),
+		findings: "warning DuplicateKey Deployment web", never: "not have the port 53/UDP",
+	}})
+}
