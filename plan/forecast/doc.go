@@ -73,12 +73,12 @@
 // from the stringData of a Secret counts as removed, although it stays until the Secret is created
 // again.
 //
-// Known limitation: the forecast for a list with a repeated key can be wrong in three cases.
+// A client-side patch deletes or mixes up entries that share a key, such as one port for TCP and
+// UDP. If the version of Helm is unknown and the outcome depends on it, the forecast warns about
+// the patch, and simulates a server-side apply of that object.
 //
-//   - If the version of Helm is unknown, it assumes a client-side patch. So it may refuse a change
-//     that Helm 4 accepts. Name the version.
-//   - A base lacks the default protocol of container ports. Use a saved or a live cluster.
-//   - It may keep a repeated variable that a server-side apply removes.
+// Known limitation: if a manifest has such entries, the forecast of a server-side apply replaces
+// the whole list. So it lacks the entries that other managers have added. A dry run shows them.
 //
 // A dry run sees the old cluster. Its refusal does not count if the change first modifies the
 // cause, such as a quota or a policy.
