@@ -3,6 +3,9 @@ package forecast_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubeplan/kubeplan/plan/forecast"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
 func TestRepeatedKeys(t *testing.T) {
@@ -87,4 +90,17 @@ func TestBaseHasDefaultProtocol(t *testing.T) {
 		change:   deployment("", "ports: [{name: tcp, containerPort: 53, protocol: TCP}, {name: udp, containerPort: 53, protocol: UDP}],"),
 		findings: "warning DuplicateKey Deployment web", never: "not have the port 53/UDP",
 	}})
+}
+
+func TestFluxRefusesStoredDuplicates(t *testing.T) {
+	web := annotated(deployment("", "env: [{name: A}, {name: A}],"), "kustomize.toolkit.fluxcd.io/ssa: merge")
+	cluster, err := snapshot.Read([]byte(strings.Replace(web, "metadata: {", "metadata: {uid: a, ", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	change := forecast.Change{Manifests: manifestsOf(t, web), Previous: manifestsOf(t, web), ApplyWith: "flux"}
+	report, err := forecast.Preview(cluster, change, forecast.Options{})
+	if err != nil || findingsOf(report) != "refusal DuplicateKey Deployment web" {
+		t.Errorf("%v\n%s", err, report)
+	}
 }

@@ -222,8 +222,10 @@ func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 	if len(all) > 0 && step.Previous != nil {
 		found = uncovered(all, duplicatesIn(step.Previous))
 	}
+	// Flux applies on the server, also if it leaves the fields of the last manager alone.
+	isSurelyOnServer := step.TakesOver() || step.Tool.Family == release.Flux && step.IsObserved()
 	switch {
-	case step.Manager != "" && (len(found) > 0 || len(all) > 0 && step.TakesOver()):
+	case step.Manager != "" && (len(found) > 0 || len(all) > 0 && isSurelyOnServer):
 		return refuse(step, reasons.DuplicateKey, words.Some(all))
 	case step.Manager != "" && len(all) > 0: // so the last release was applied in another way
 		return warn(step, reasons.DuplicateKey, words.Some(all)+", as in the last release. A server-side apply refuses that")
