@@ -218,16 +218,19 @@ func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 		return nil
 	}
 	all := duplicatesIn(step.Manifest)
+	if len(all) == 0 {
+		return nil
+	}
 	found := all
-	if len(all) > 0 && step.Previous != nil {
+	if step.Previous != nil {
 		found = uncovered(all, duplicatesIn(step.Previous))
 	}
 	// Flux applies on the server, also if it leaves the fields of the last manager alone.
 	isSurelyOnServer := step.TakesOver() || step.Tool.Family == release.Flux && step.IsObserved()
 	switch {
-	case step.Manager != "" && (len(found) > 0 || len(all) > 0 && isSurelyOnServer):
+	case step.Manager != "" && (len(found) > 0 || isSurelyOnServer):
 		return refuse(step, reasons.DuplicateKey, words.Some(all))
-	case step.Manager != "" && len(all) > 0: // so the last release was applied in another way
+	case step.Manager != "": // so the last release was applied in another way
 		return warn(step, reasons.DuplicateKey, words.Some(all)+", as in the last release. A server-side apply refuses that")
 	case len(found) == 0, step.Previous == nil: // without the last release, the live object may have them too
 		return nil
