@@ -83,9 +83,9 @@ func suggestedBy(steps []*Step) string {
 }
 
 // installedWith returns where the live objects of a release were merged.
-func (r *Release) installedWith() merge {
+func (r *Release) installedWith(steps []*Step) merge {
 	found := unknown
-	for _, step := range r.Steps {
+	for _, step := range steps {
 		switch _, entry := managerOf(step.Live, r.Tool.Family); {
 		case entry != nil && isApply(*entry) && !hasAny(listed(step.Live, argoOptions), "ServerSideApply=true"):
 			return onServer

@@ -33,8 +33,8 @@ func stepOf(t *testing.T, tool Family, live, previous, next string) *Step {
 		}
 		return read(t, "{apiVersion: apps/v1, kind: Deployment, "+fields+"}")
 	}
-	r, err := Of(Input{ApplyWith: string(tool), Manifests: deployment(next), Previous: deployment(previous), Find: func(plan.Ref) plan.Object {
-		if live == "" {
+	r, err := Of(Input{ApplyWith: string(tool), Manifests: deployment(next), Previous: deployment(previous), Find: func(ref plan.Ref) plan.Object {
+		if live == "" || ref.Name != "web" {
 			return nil
 		}
 		data, _ := json.Marshal(deployment(live)[0])
@@ -78,6 +78,16 @@ func TestDetect(t *testing.T) {
 	} {
 		if got := stepOf(t, "", test.live, "", test.next).Tool.Family; got != test.want {
 			t.Errorf("%+v: got %s", test, got)
+		}
+	}
+}
+
+// Helm 4 goes on as the release was installed, even if the change renames all objects.
+func TestMergeOfDroppedObjects(t *testing.T) {
+	for installed, want := range map[string]string{"helm Update ": "", "helm Apply ": "helm"} {
+		step := stepOf(t, "helm4", managed(installed), "metadata: {name: web}", "metadata: {name: renamed}")
+		if step.Live != nil || step.Manager != want {
+			t.Errorf("after %q, the server-side manager is %q, want %q. The live object is %v", installed, step.Manager, want, step.Live)
 		}
 	}
 }
