@@ -34,7 +34,7 @@ type entry struct {
 func entriesOf(obj plan.Object) (all []entry) {
 	owner := "the Service"
 	add := func(key any, name string, value ...any) {
-		all = append(all, entry{owner, key, name, fmt.Sprint(value)})
+		all = append(all, entry{owner, key, name, fmt.Sprintf("%v", value)})
 	}
 	obj, _ = release.Decode(obj) // an error is a refusal
 	if service, isService := obj.(*corev1.Service); isService {
