@@ -92,15 +92,26 @@ func TestBaseHasDefaultProtocol(t *testing.T) {
 	}})
 }
 
-func TestFluxRefusesStoredDuplicates(t *testing.T) {
-	web := annotated(deployment("", "env: [{name: A}, {name: A}],"), "kustomize.toolkit.fluxcd.io/ssa: merge")
-	cluster, err := snapshot.Read([]byte(strings.Replace(web, "metadata: {", "metadata: {uid: a, ", 1)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	change := forecast.Change{Manifests: manifestsOf(t, web), Previous: manifestsOf(t, web), ApplyWith: "flux"}
-	report, err := forecast.Preview(cluster, change, forecast.Options{})
-	if err != nil || findingsOf(report) != "refusal DuplicateKey Deployment web" {
-		t.Errorf("%v\n%s", err, report)
+func TestServerSideWithStoredDuplicates(t *testing.T) {
+	twice := annotated(deployment("", "env: [{name: A}, {name: A}],"), "kustomize.toolkit.fluxcd.io/ssa: merge")
+	once := deployment("", "env: [{name: A}],")
+	other := object("v1", "ConfigMap", "name: other", "data: {}")
+	const refused = "refusal DuplicateKey Deployment web"
+	for name, test := range map[string]struct{ tool, stored, change, want string }{
+		"they stay":              {tool: "flux", stored: twice, change: twice, want: refused},
+		"the object was deleted": {tool: "flux", stored: other, change: twice, want: refused},
+		"kubectl removes one":    {tool: "server-side", stored: twice, change: once, want: "warning RefusedByTool Deployment web"},
+		"kubectl creates it":     {tool: "server-side", stored: other, change: once},
+		"Flux forces conflicts":  {tool: "flux", stored: twice, change: once},
+	} {
+		cluster, err := snapshot.Read([]byte(strings.Replace(test.stored, "metadata: {", "metadata: {uid: a, ", 1)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		change := forecast.Change{Manifests: manifestsOf(t, test.change), Previous: manifestsOf(t, twice), ApplyWith: test.tool}
+		report, err := forecast.Preview(cluster, change, forecast.Options{})
+		if err != nil || findingsOf(report) != test.want {
+			t.Errorf("%s: %v\n%s", name, err, report)
+		}
 	}
 }

@@ -213,20 +213,20 @@ func versionsWith(definition map[string]any, flag string) []any {
 
 // duplicateKeys finds an entry, such as a variable, that the change writes twice. The API server
 // allows that, but the patches of kubectl and Helm may not, and a server-side apply never does.
-func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
+func duplicateKeys(r *apply.Request, step *release.Step) finding.List {
 	if !world.IsWorkload(step.Ref) || step.Manager == "" && (step.Live == nil || step.IsRecreated) {
 		return nil
 	}
 	all := duplicatesIn(step.Manifest)
 	if len(all) == 0 {
-		return nil
+		return storedDuplicates(step)
 	}
 	found := all
 	if step.Previous != nil {
 		found = uncovered(all, duplicatesIn(step.Previous))
 	}
-	// Flux applies on the server, also if it leaves the fields of the last manager alone.
-	isSurelyOnServer := step.TakesOver() || step.Tool.Family == release.Flux && step.IsObserved()
+	// Only Helm goes on in the way in which the last release was applied.
+	isSurelyOnServer := !r.IsBase && step.Tool.Family != release.Helm
 	switch {
 	case step.Manager != "" && (len(found) > 0 || isSurelyOnServer):
 		return refuse(step, reasons.DuplicateKey, words.Some(all))
@@ -236,6 +236,15 @@ func duplicateKeys(_ *apply.Request, step *release.Step) finding.List {
 		return nil
 	}
 	return warn(step, reasons.DuplicateKey, words.Some(found)+". A server-side apply refuses duplicates, and a client-side patch may fail")
+}
+
+// storedDuplicates warns before a switch to "kubectl apply --server-side". The API server lets that
+// command change the fields of a client-side apply only if the stored object has no duplicates.
+func storedDuplicates(step *release.Step) finding.List {
+	if step.Tool.Family != release.ServerSide || step.ForcesConflicts || step.Live == nil || duplicatesIn(step.Live) == nil {
+		return nil
+	}
+	return warn(step, reasons.RefusedByTool, "the stored object has an entry twice, so kubectl may need --force-conflicts")
 }
 
 func duplicatesIn(workload plan.Object) (found []string) {
