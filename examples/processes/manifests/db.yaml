@@ -3,7 +3,7 @@ kind: StatefulSet
 metadata:
   name: db
   annotations:
-    kubeplan.io/policy: "{bindClaims: true}"
+    kubeplan.io/policy: "{bindClaims: true, replaceBrokenPods: true}"
 spec:
   replicas: 2 # this comes first, so a file that is cut off cannot lose only this field
   selector:

@@ -27,7 +27,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: db
-  annotations: {kubeplan.io/policy: "{bindClaims: true}"}
+  annotations: {kubeplan.io/policy: "{bindClaims: true, replaceBrokenPods: true}"}
 spec:
   replicas: %d
   persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
@@ -53,7 +53,7 @@ func ExampleHost_Reclaim() {
 	}
 	for _, replicas := range []int{1, 0} {
 		folder := fstest.MapFS{"db.yaml": {Data: fmt.Appendf(nil, dbYAML, replicas)}} // or os.DirFS
-		manifests, err := local.Read(folder, "*.yaml")
+		manifests, err := local.Read(folder, "[^.]*.y*ml")                            // no hidden files
 		if err != nil {
 			log.Fatal(err)
 		}
