@@ -48,11 +48,13 @@ func lastStep(p subject.Pod) time.Time {
 }
 
 // mayStartSlowly reports whether only time speaks against a pod, and not for long enough: it has
-// not been ready since its last step, and no container has crashed.
+// not been ready since its last step, and no container has crashed. One kill by a probe is no crash.
 func mayStartSlowly(p subject.Pod) bool {
 	hasCrashed := func(status corev1.ContainerStatus) bool {
-		isInitAgain := objects.IsInit(p.Pod, status.Name) && status.LastTerminationState.Terminated == nil // after a reboot
-		return status.RestartCount > 0 && !isInitAgain && !endedByReboot(p, status)
+		last := status.LastTerminationState.Terminated
+		isInitAgain := objects.IsInit(p.Pod, status.Name) && last == nil // after a reboot
+		isFirstKill := status.RestartCount == 1 && last != nil && status.Name == p.Container.Name && killingProbe(p, last) != ""
+		return status.RestartCount > 0 && !isInitAgain && !isFirstKill && !endedByReboot(p, status)
 	}
 	idle := p.Since(lastStep(p))
 	wasReady := p.Status.Phase == corev1.PodRunning && p.UnreadyFor() < idle
