@@ -69,6 +69,9 @@ func checkRecording(t *testing.T, recording recordings.Recording, kind string) {
 		if answer.State != before.State || answer.Reason != before.Reason {
 			t.Logf("after %s: %s, %s: %s", moment.At.Sub(first.At), answer.State, answer.Reason, answer.Summary)
 		}
+		if recording.Recovers {
+			checkHealthy(t, answer)
+		}
 		isPlainDone := answer.State == Done && answer.Reason == ""
 		if recording.Recovers && answer.State == Stuck || !recording.Recovers && hasFailed && isPlainDone {
 			t.Fatal(answer)
@@ -82,6 +85,9 @@ func checkRecording(t *testing.T, recording recordings.Recording, kind string) {
 	}
 	if recording.Recovers && answer.State != Done || !recording.Recovers && (!hasFailed || answer.Reason != causes[len(causes)-1]) {
 		t.Errorf("in the end (has failed: %t): %s", hasFailed, answer)
+	}
+	if recording.Recovers {
+		checkDayAfter(t, clusterAt(t, recording.Moments[len(recording.Moments)-1], all), plan.RefTo(all[0]))
 	}
 }
 

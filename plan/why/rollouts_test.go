@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
@@ -62,6 +64,9 @@ func (r recordedRollout) check(t *testing.T) {
 		}
 		before, now := answer, cluster.Now()
 		answer = Explain(cluster, ref)
+		if r.Cause == "" {
+			checkHealthy(t, answer)
+		}
 		if r.Cause != "" && failed.IsZero() && showsFailure(cluster) {
 			failed = now
 			t.Logf("after %s: the first failure", now.Sub(r.moments[0].Now()))
@@ -83,6 +88,9 @@ func (r recordedRollout) check(t *testing.T) {
 		}
 	}
 	t.Logf("%d moments", len(r.moments))
+	if r.Cause == "" && ref.Kind != "CronJob" { // a CronJob would have missed its runs
+		checkDayAfter(t, r.moments[len(r.moments)-1], ref)
+	}
 	switch {
 	case r.Cause == "" && answer.State != Done, r.Cause != "" && answer.State != Stuck:
 		t.Errorf("in the end: %s", answer)
@@ -97,6 +105,41 @@ func (r recordedRollout) check(t *testing.T) {
 	}
 	if took := stuck.Sub(failed); r.Cause != "" && (took < earliest || took > latest) {
 		t.Errorf("it is Stuck %s after the first failure, want between %s and %s", took, earliest, latest)
+	}
+}
+
+// untrueOfHealthy finds sentences that are false in each healthy recording.
+var untrueOfHealthy = regexp.MustCompile(strings.Join([]string{
+	`failing revision`,
+	`keeps restarting`,
+	`the old pods use up`,
+	`create Pod \S+-\w{5}\b`, // nobody knows the name yet
+	`failed \w+ ago\. Container \w+ exits`,
+	`will replace the pod in \w+\.`, // the node comes back
+}, "|"))
+
+func checkHealthy(t *testing.T, answer Answer) {
+	t.Helper()
+	if phrase := untrueOfHealthy.FindString(answer.String()); phrase != "" {
+		t.Fatalf("%q is not true:\n%s", phrase, answer)
+	}
+}
+
+var stillFails = regexp.MustCompile(`\b(?:exits|fails|failing|keeps|cannot|CrashLoopBackOff)\b`)
+
+// checkDayAfter moves the clock on from the end of a healthy recording. The workload is Done, and
+// all failures of its pods are in the past.
+func checkDayAfter(t *testing.T, end *snapshot.Cluster, workload plan.Ref) {
+	t.Helper()
+	remaining := generic.Without(end.List("", ""), func(obj plan.Object) bool { return obj.GetDeletionTimestamp() != nil })
+	cluster := snapshot.New(end.Now().Add(24*time.Hour), remaining...).WithAll(recordedKinds...)
+	if answer := Explain(cluster, workload); answer.State != Done || stillFails.MatchString(answer.String()) {
+		t.Errorf("a day later: %s", answer)
+	}
+	for _, pod := range cluster.List("Pod", "") {
+		if answer := Explain(cluster, plan.RefTo(pod)); stillFails.MatchString(answer.String()) {
+			t.Errorf("a day later: %s", answer)
+		}
 	}
 }
 

@@ -31,6 +31,7 @@ type failures struct {
 	containers map[program]components.Behavior
 	unready    map[types.UID]bool // existing pods that stay unready, whatever new pods do
 	Refusal    string             // of the API server, for all new pods
+	IsOfClaims bool               // the refusal is for all new claims instead
 }
 
 // program is a container of one workload. Without an image it stands for all versions.
@@ -159,7 +160,8 @@ func (l *Learner) addRefusals(b *Behaviors) (fixed []string) {
 	case mayFix(b.withoutNames(refusal), before, after):
 		fixed = append(fixed, refusal)
 	default:
-		f.Refusal = refusal
+		event := events.Last(l.Observed.Events(b.Before()), time.Time{}, "FailedCreate")
+		f.Refusal, f.IsOfClaims = refusal, event != nil && strings.HasPrefix(strings.ToLower(event.Message), "create claim ")
 	}
 	for _, pod := range b.Pods() {
 		container := blockedContainer(l.Observed, pod)

@@ -59,12 +59,12 @@ func (s *scene) review(obj plan.Object) error {
 	switch {
 	case found.refusal != "":
 		return forbidden(found.refusal)
+	case found.admitted == nil && m.behaviors.Refusal != "" && isPod != m.behaviors.IsOfClaims:
+		return forbidden(m.behaviors.Refusal)
 	case !isPod:
 		return nil
 	case first != nil:
 		complete(pod, first)
-	case m.behaviors.Refusal != "":
-		return forbidden(m.behaviors.Refusal)
 	case len(a.injected) > 0:
 		overhead := a.injected.DeepCopy()
 		nodematch.Add(overhead, pod.Spec.Overhead)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
+	"github.com/kubeplan/kubeplan/internal/kube/events"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/kube/podsecurity"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
@@ -41,6 +42,9 @@ const assumedToExist = "whether %s exists (%s). The forecast assumes that it exi
 func (s *scene) noteAssumptions(m *member) {
 	s.noteAutoscaler(m)
 	s.notePartition(m)
+	if m.Before() != nil && events.Last(s.Observed.Events(m.Before()), s.Observed.Now().Add(-events.Recently), "FailedDelete") != nil {
+		m.assume("whether the API server still refuses deletions for %s (FailedDelete). The forecast assumes that they succeed", m.Ref)
+	}
 	if !m.HasNewPods {
 		return
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 )
 
-const needsWebhook = "the API server must call this webhook for each new pod"
+const needsWebhook = "the API server must call this webhook before a new pod can be created"
 
 // configurationOf shows the configuration of a webhook. If it is unknown, it lists all of them.
 func configurationOf(p subject.Pod, webhook string) fix.Commands {

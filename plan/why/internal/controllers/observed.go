@@ -99,7 +99,7 @@ func WhyNoAction(w Workload) *finding.Finding {
 	}
 	found := &finding.Finding{
 		Reason: reasons.ControllerUnavailable,
-		Cause:  fmt.Sprintf("kube-controller-manager has not taken the next step, which is to %v", next),
+		Cause:  "kube-controller-manager has not taken the next step, which is to " + describeStep(next),
 	}
 	if nodes.BlameComponent(cluster, found, "kube-controller-manager") {
 		found.Fixes = found.Fixes.Then(fix.Look("kube-system", "get pods -l component=kube-controller-manager"))

@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -76,11 +75,7 @@ func awaited(cluster *subject.Cluster, wait plan.Wait, workload plan.Object, chi
 		}
 	}
 	last := lastFailed(children)
-	hasWorkedSince := func(pod *corev1.Pod) bool {
-		works := pods.IsReady(pod) && !(isJob && subject.MayFailAlike(pod, last, cluster.Now()))
-		return last.CreationTimestamp.Before(&pod.CreationTimestamp) && (works || pod.Status.Phase == corev1.PodSucceeded)
-	}
-	if last != nil && mayHaveFailed && !slices.ContainsFunc(all, hasWorkedSince) {
+	if last != nil && mayHaveFailed && !cluster.PodOf(workload, last).IsSuperseded(all) {
 		found = append(found, last)
 	}
 	return found
