@@ -45,7 +45,7 @@ func TestRepeatedKeys(t *testing.T) {
 			{name: "as advised", base: env(a + b + override), change: renamed, findings: restricted},
 			{
 				name: "the patch fails", base: env(a + b + override), change: strings.ReplaceAll(env(a+b+override), "hunter", "hunter0"),
-				findings: "refusal DuplicateKey Deployment web", never: "hunter",
+				findings: "refusal DuplicateKey Deployment web", says: "rename their container", never: "hunter",
 			},
 		})
 	}

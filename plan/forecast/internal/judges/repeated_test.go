@@ -118,30 +118,44 @@ func testRepeatedAdvice(t *trial) {
 	release := []variant{{repeatedShapes[0], knobs}, {repeatedShapes[1], knobs}}
 	t.old = t.render(release)
 	t.check(t.install(t.judge.installOtherwise != nil))
-	change := func(apply applyFunc, flags ...string) {
-		t.Helper()
-		t.next = t.render(release)
-		t.check(apply(t, t.old, t.next, flags...))
-		for _, manifest := range t.next {
-			stored := t.live(manifest)
-			if lost, left := lostIn(stored, manifest), lostIn(manifest, stored); len(lost)+len(left) > 0 {
-				t.Errorf("%s lacks %q, and keeps %q", nameOf(manifest), lost, left)
-			}
-		}
-		t.old = t.next
-	}
 
 	knobs["suffix"], knobs["variables"], knobs["containerPorts"] = "-2", variable+otherVariable, containerTCP+containerUDP
-	change(t.judge.apply)
+	t.store(release, t.judge.apply)
 
 	for _, knobs["servicePorts"] = range []string{serviceTCP + serviceUDP, serviceUDP} {
-		switch t.judge.name {
-		case "kubectl":
-			change(kubectlReplace)
-		case "helm3", "helm4":
-			change(t.judge.apply, "--force")
+		if t.judge.canPatch() {
+			t.replace(release)
 		}
-		change(t.judge.apply) // the next release does no harm
+		t.store(release, t.judge.apply) // the next release does no harm
+	}
+	if t.judge.canPatch() {
+		testPrintedAdvice(t)
+	}
+}
+
+// canPatch reports whether the tool sends client-side patches after a client-side installation.
+func (j judge) canPatch() bool { return j.name == "kubectl" || strings.HasPrefix(j.name, "helm") }
+
+// store applies a release, and demands that the stored objects have just its entries.
+func (t *trial) store(release []variant, apply applyFunc, flags ...string) {
+	t.Helper()
+	t.next = t.render(release)
+	t.check(apply(t, t.old, t.next, flags...))
+	for _, manifest := range t.next {
+		stored := t.live(manifest)
+		if lost, left := lostIn(stored, manifest), lostIn(manifest, stored); len(lost)+len(left) > 0 {
+			t.Errorf("%s lacks %q, and keeps %q", nameOf(manifest), lost, left)
+		}
+	}
+	t.old = t.next
+}
+
+func (t *trial) replace(release []variant) {
+	t.Helper()
+	if t.judge.name == "kubectl" {
+		t.store(release, kubectlReplace)
+	} else {
+		t.store(release, t.judge.apply, "--force")
 	}
 }
 
