@@ -22,7 +22,8 @@ func (h *Host) noteEdit(before, after *corev1.PersistentVolume) {
 	}
 	if from, to := directoryOf(before).path, directoryOf(after).path; from != to && from != "" && to != "" {
 		h.record(plan.RefTo(after), plan.Warning("MovedVolume",
-			"the path has changed from %q to %q: undo that, unless the data of the claim %q has moved, too", from, to, claimOf(before)))
+			"the path has changed from %q to %q, but the host moves no data: check that the new path is the disk of the claim %q",
+			from, to, claimOf(before)))
 	}
 }
 
@@ -39,7 +40,7 @@ func newDuplicate(volume, other *corev1.PersistentVolume, format string, args ..
 // warnOfDuplicates records each duplicate once. Apply cannot do that: two volumes that swap their
 // paths collide until both are applied.
 func (h *Host) warnOfDuplicates() {
-	if h.hasCheckedVolumes {
+	if h.hasCheckedVolumes || h.Record == nil {
 		return
 	}
 	h.hasCheckedVolumes = true
