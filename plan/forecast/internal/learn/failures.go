@@ -155,13 +155,12 @@ func (l *Learner) addRefusals(b *Behaviors) (fixed []string) {
 	f := &b.failures
 	before, after := workloads.Template(b.Before()), workloads.Template(b.Desired)
 	knowsQuotas := len(l.Current.List("ResourceQuota", b.Ref.Namespace)) > 0
-	switch refusal := events.Refusal(b.Existing, l.Observed.Events, l.Start); {
+	switch refusal, isOfClaim := events.Refusal(b.Existing, l.Observed.Events, l.Start); {
 	case refusal == "" || knowsQuotas && strings.Contains(refusal, " quota: ") || brings(l.Manifests, refusal): // the simulation decides
 	case mayFix(b.withoutNames(refusal), before, after):
 		fixed = append(fixed, refusal)
 	default:
-		event := events.Last(l.Observed.Events(b.Before()), time.Time{}, "FailedCreate")
-		f.Refusal, f.IsOfClaims = refusal, event != nil && strings.HasPrefix(strings.ToLower(event.Message), "create claim ")
+		f.Refusal, f.IsOfClaims = refusal, isOfClaim
 	}
 	for _, pod := range b.Pods() {
 		container := blockedContainer(l.Observed, pod)
