@@ -62,3 +62,44 @@ func TestKillsByProbe(t *testing.T) {
 		}
 	}
 }
+
+// TestLimitsOfFirstKill: a first kill needs evidence, and excuses no other failure.
+func TestLimitsOfFirstKill(t *testing.T) {
+	const liveness = "livenessProbe: {httpGet: {port: 80}},"
+	const startup = "startupProbe: {httpGet: {port: 80}, failureThreshold: 60},"
+	const service = `{apiVersion: v1, kind: Service, metadata: {name: db, namespace: shop},
+  spec: {selector: {app: db}, ports: [{port: 5432}]}}`
+	kill := eventYAML("Pod/web", "Normal Killing", "Container app failed liveness probe", 1, 9, 9)
+	runsAgain := func(end string, minutes float64) string {
+		return strings.Replace(neverReady(minutes), "name: app,", "name: app, "+restarted(1, end, 11, minutes)+",", 1)
+	}
+	for name, c := range map[string]kubeletCase{
+		"a program exits by itself after its setup": {
+			container: startup, status: runsAgain("exitCode: 0", 6),
+			others: []string{warningYAML("Unhealthy", "Startup probe failed: connection refused", 0)},
+			says:   "^On its way", never: "probe restarted",
+		},
+		"a broken Service": {
+			container: liveness, status: runsAgain("exitCode: 137", 1), others: []string{kill, service},
+			log:  "error: cannot connect to db:5432: connection refused",
+			says: "^Stuck.*cannot reach db:5432",
+		},
+		"the startup probe allows more time": {
+			container: startup, status: runsAgain("exitCode: 0", 6), others: []string{strings.Replace(kill, "liveness", "startup", 1)},
+			says: "^On its way: the startup probe restarted",
+		},
+	} {
+		c.age = 12
+		t.Run(name, c.check)
+	}
+
+	// A StatefulSet or a DaemonSet would be about to delete this pod.
+	ended := strings.Replace(restarted(0, "exitCode: 137", 11, 9), "lastState", "state", 1)
+	failed := kubeletCase{
+		age: 12, container: liveness, others: []string{kill},
+		status: "phase: Failed, containerStatuses: [{name: app, " + ended + "}]",
+	}
+	if answer := answerOf(failed.explain(t, "Deployment")); answer.State != Stuck {
+		t.Errorf("a failed pod gets no second start: %s", answer)
+	}
+}
