@@ -70,6 +70,15 @@ func (h *history) playFaults(workload plan.Object, needsQuorum bool, more ...eve
 	h.step(pick(h, h.release("fix with", 1, "v4"), rollBack, rest), 45*minute) // several times brokenAfter
 }
 
+// countLossesBy watches the deletions of a planner.
+func (h *history) countLossesBy(host string) {
+	h.OnWrite(func(w sim.Write) {
+		if pod, isPod := w.Before.(*corev1.Pod); isPod && w.By == host && w.Verb == "delete" {
+			h.countLoss(pod)
+		}
+	})
+}
+
 // countLoss counts the deletion of a pod that can work, if its replacement cannot.
 func (h *history) countLoss(pod *corev1.Pod) {
 	replacement := &corev1.Pod{Spec: template(h.image).Spec}

@@ -20,11 +20,7 @@ func playStatefulSet(h *history) {
 	if policy == "{}" {
 		h.addTrait("without a policy")
 	}
-	h.OnWrite(func(w sim.Write) {
-		if pod, isPod := w.Before.(*corev1.Pod); isPod && w.By == "statefulset" && w.Verb == "delete" {
-			h.countLoss(pod)
-		}
-	})
+	h.countLossesBy("statefulset")
 	set := h.drawStatefulSet(metadata(workloads.PolicyAnnotation, policy), appsv1.OrderedReadyPodManagement)
 	h.Setup += ", policy " + policy
 	h.playFaults(set, false, h.scaleStatefulSet())

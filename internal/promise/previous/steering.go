@@ -38,20 +38,10 @@ func playSteeredStatefulSet(h *history) {
 }
 
 func playSteeredDaemonSet(h *history) {
-	h.replicas = pick[int32](h, 4, 4, 7)
-	for node := int32(5); node <= h.replicas; node++ {
-		must(h.AddNode(fmt.Sprint("node", node), nil))
-	}
 	annotation := fmt.Sprintf("{maxUnavailable: %s, ignoreDownNodes: %t}", pick(h, "1", "1", "2", "25%"), pick(h, true, false))
-	ds := &appsv1.DaemonSet{ObjectMeta: metadata(workloads.SteerAnnotation, annotation), Spec: appsv1.DaemonSetSpec{
-		Selector: selector, Template: template(h.image), MinReadySeconds: pick[int32](h, 0, 30, 30),
-		UpdateStrategy: appsv1.DaemonSetUpdateStrategy{Type: appsv1.OnDeleteDaemonSetStrategyType},
-	}}
-	h.Setup = fmt.Sprintf("%d nodes, minReadySeconds %d, steering %s", h.replicas, ds.Spec.MinReadySeconds, annotation)
-	h.addHosts("daemonset")
-	h.setTemplate = func(t corev1.PodTemplateSpec) {
-		must(sim.Edit(h.Cluster, namespace, name, func(ds *appsv1.DaemonSet) { ds.Spec.Template = t }))
-	}
+	ds := h.drawDaemonSet(metadata(workloads.SteerAnnotation, annotation))
+	ds.Spec.UpdateStrategy.Type = appsv1.OnDeleteDaemonSetStrategyType
+	h.Setup += ", steering " + annotation
 	h.steer(func(host *steeringHost) (plan.Result, error) {
 		fleet, err := workloads.SteeredFleet(read[*appsv1.DaemonSet](host)[0])
 		must(err)
