@@ -16,12 +16,12 @@ var (
 	}
 )
 
-// brokenImage never starts.
-const brokenImage = "web:broken"
+// BrokenImage never starts.
+const BrokenImage = "web:broken"
 
 // DrawReleases draws images to release one after the other. Some are broken, and some are
 // rollbacks. The last one is web:final, which works.
 func DrawReleases(t *rapid.T) []string {
-	image := rapid.SampledFrom([]string{"web:2", "web:3", brokenImage, "web:1"})
+	image := rapid.SampledFrom([]string{"web:2", "web:3", BrokenImage, "web:1"})
 	return append(rapid.SliceOfN(image, 3, 8).Draw(t, "releases"), "web:final")
 }
