@@ -1,6 +1,8 @@
 package statefulset
 
 import (
+	"slices"
+
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -11,11 +13,16 @@ import (
 // deletions have to be safe even if the API server refuses all new pods forever.
 
 // awaitsCreation reports whether a Parallel StatefulSet has yet to create a pod or a claim, or the
-// revision for a missing pod. This does not depend on Undone, which is empty before the first
+// revision for a missing pod. A Wait counts, too: a pod whose name is taken, or whose claim is being
+// deleted, may never come either. This does not depend on Undone, which is empty before the first
 // attempt and after a restart. OrderedReady waits for a missing pod anyway.
 func awaitsCreation(set statefulSet, found observedPods, history revisionHistory, creations plan.Result) bool {
 	lacksRevision := history.update == nil && len(found.replicas) < set.end-set.start
-	return !set.ordered && !isRecreating(set, found, history) && (!creations.Empty() || lacksRevision)
+	isPending := lacksRevision || slices.ContainsFunc(creations.Actions, func(a plan.Action) bool {
+		wait, _ := a.(plan.Wait)
+		return wait.For != plan.WaitNamespace // its deletion takes all pods and claims anyway
+	})
+	return isPending && !set.ordered && !isRecreating(set, found, history)
 }
 
 // safeToDelete returns the candidates that a plan may delete while it awaits a creation. It leaves
