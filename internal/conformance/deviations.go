@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"sync"
 	"time"
 
 	"sigs.k8s.io/yaml"
@@ -19,10 +20,16 @@ import (
 // shows it follow in the file, the workload first.
 type row struct {
 	Title      string `json:"title"`
-	Risk       string `json:"risk"`       // for a workload in Kubernetes; empty unless it is serious
+	Kind       string `json:"kind"`       // only a row without a snapshot has to say it
 	Kubernetes string `json:"kubernetes"` // what the controller does
 	Ours       string `json:"ours"`       // what the planner does
 	Why        string `json:"why"`
+
+	// Risk is what can happen to a workload in Kubernetes, and OurRisk with the planner. Each is
+	// empty unless it is serious. Advice says what a user should do about OurRisk.
+	Risk    string `json:"risk"`
+	OurRisk string `json:"ourRisk"`
+	Advice  string `json:"advice"`
 
 	// Now is when the snapshot is taken, if it is not [plantest.Epoch].
 	Now time.Time `json:"now"`
@@ -84,7 +91,7 @@ func readRow(data []byte) (*row, error) {
 		objects = append(objects, obj)
 	}
 	r.snapshot = snapshot{plantest.NewSnapshot(nil, objects[0], objects[1:]...), r.Refuses}
-	r.snapshot.Now = r.Now
+	r.snapshot.Now, r.Kind = r.Now, plan.KindOf(objects[0]).Kind
 	return r, nil
 }
 
@@ -96,7 +103,7 @@ func explain(rows []*row, at snapshot, c comparison) (explained []*row, rest []s
 	facts := factsOf(at, c)
 	for _, line := range c.difference {
 		found := slices.IndexFunc(rows, func(r *row) bool {
-			return (r.AllKinds || plan.KindOf(r.snapshot.Workload) == plan.KindOf(at.Workload)) && r.explains(line, facts)
+			return (r.AllKinds || r.Kind == plan.KindOf(at.Workload).Kind) && r.explains(line, facts)
 		})
 		switch {
 		case found < 0:
@@ -110,14 +117,36 @@ func explain(rows []*row, at snapshot, c comparison) (explained []*row, rest []s
 
 func (r *row) explains(line, facts string) bool {
 	for pattern, conditions := range r.Explains {
-		expression := regexp.MustCompile("^(?:" + pattern + ")$")
+		expression := compiled("^(?:" + pattern + ")$")
 		match := expression.FindStringSubmatchIndex(line)
-		if match != nil && !slices.ContainsFunc(conditions, func(condition string) bool {
-			condition = string(expression.ExpandString(nil, condition, line, match))
-			return !regexp.MustCompile("(?m)^(?:" + condition + ")$").MatchString(facts)
-		}) {
+		if match == nil {
+			continue
+		}
+		var expanded []string
+		for _, condition := range conditions {
+			expanded = append(expanded, string(expression.ExpandString(nil, condition, line, match)))
+		}
+		if hasAll(facts, expanded) {
 			return true
 		}
 	}
 	return false
+}
+
+// hasAll reports whether each of the regular expressions matches whole lines of the facts.
+func hasAll(facts string, conditions []string) bool {
+	return !slices.ContainsFunc(conditions, func(condition string) bool {
+		return !compiled("(?m)^(?:" + condition + ")$").MatchString(facts)
+	})
+}
+
+var expressions sync.Map // by their text
+
+func compiled(pattern string) *regexp.Regexp {
+	expression, isKnown := expressions.Load(pattern)
+	if !isKnown {
+		expression = regexp.MustCompile(pattern)
+		expressions.Store(pattern, expression)
+	}
+	return expression.(*regexp.Regexp)
 }

@@ -3,12 +3,18 @@ package conformance
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
+
+// refuses reports whether a lasting refusal, such as "delete Pod", covers a request.
+func refuses(refusal, request string) bool {
+	return refusal != "" && strings.HasPrefix(request+" ", refusal+" ")
+}
 
 // passingRefusal refuses the next writes to one object. Its zero value refuses nothing.
 type passingRefusal struct {

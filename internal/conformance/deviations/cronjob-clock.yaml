@@ -3,7 +3,7 @@ kubernetes: The controller deletes the Job, so the run is due again. The run sta
 ours: The Job stays until status.lastScheduleTime records the run.
 why: Each run must start only once.
 explains:
-  '. .*': ['delete Job \S+', 'create Job .*']
+  '- .*|[+] (?:CronJob \S+ status|event ).*': ['delete Job \S+', 'create Job .*']
   '- event Normal JobAlreadyActive: .*': ['delete Job \S+(\n.*)*\nevent Normal JobAlreadyActive: .*']
   '- (delete Job|event Normal SuccessfulDelete: Deleted job) (\S+)': ['Job ${2} metadata.annotations.batch.kubernetes.io/cronjob-scheduled-timestamp: .*']
 difference: |

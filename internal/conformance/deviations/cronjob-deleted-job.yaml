@@ -3,7 +3,7 @@ kubernetes: The controller deletes the Job again, records an event, and removes 
 ours: The Job is not deleted again, and stays in status.active until it is gone.
 why: status.active should list every Job whose pods may still run.
 explains:
-  '. .*': ['delete Job \S+ \(again\)']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['delete Job \S+ \(again\)']
   '- breaks a rule: .*': ['delete Job \S+', 'CronJob \S+ spec.concurrencyPolicy: Replace']
 difference: |
   - CronJob tick status.active[tick-29539430].apiVersion: none

@@ -5,7 +5,7 @@ ours: The interval counts from the last run.
 why: A deadline says how late a run may start. It does not change the schedule.
 now: 2026-03-01T12:00:10Z
 explains:
-  '. .*': ['CronJob \S+ spec.schedule: @every .*', 'the last run is older than startingDeadlineSeconds']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['CronJob \S+ spec.schedule: @every .*', 'the last run is older than startingDeadlineSeconds']
 difference: |
   + CronJob tick status.active[tick-29539440].apiVersion: batch/v1
   + CronJob tick status.active[tick-29539440].kind: Job

@@ -1,10 +1,14 @@
 title: status.active lists a deleted Job, and another Job has its name
 risk: the workload is stuck
 kubernetes: The controller finds a Job of that name, and keeps the entry. With concurrencyPolicy Forbid, the entry blocks all runs.
-ours: The planner compares the UIDs, and removes the entry.
+ours: >-
+  The planner compares the UIDs, and removes the entry. So the next run can start beside the other
+  Job, even with Forbid.
 why: The Job of the entry is gone.
+ourRisk: extra work runs
+advice: Suspend the CronJob until that Job has finished.
 explains:
-  '. .*': ['status.active lists an earlier Job of the name \S+']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['status.active lists an earlier Job of the name \S+']
 difference: |
   + CronJob tick status.active[by-hand].apiVersion: none
   + CronJob tick status.active[by-hand].kind: none

@@ -1,10 +1,14 @@
 title: status.active lists a Job that the CronJob does not control
 risk: the workload is stuck
 kubernetes: The Job stays in status.active. With concurrencyPolicy Forbid, this Job blocks all runs. With Replace, the controller deletes this Job.
-ours: The planner removes the Job from status.active, and does not change the Job.
+ours: >-
+  The planner removes the Job from status.active, and does not change the Job. So the next run can
+  start beside it, even with Forbid.
 why: A CronJob must delete only its own Jobs.
+ourRisk: extra work runs
+advice: Suspend the CronJob until that Job has finished.
 explains:
-  '. .*': ['Job \S+ has no controller', 'CronJob \S+ status.active.*']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['status.active lists the stranger \S+']
 difference: |
   + create Pod by-hand-*
   - delete Job by-hand

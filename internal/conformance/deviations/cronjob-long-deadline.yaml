@@ -5,7 +5,7 @@ ours: The run starts.
 why: The API server accepts the value.
 now: 2026-03-01T12:00:30Z
 explains:
-  '[+] .*|- (?:create|delete) Pod .*': ['CronJob \S+ spec.startingDeadlineSeconds: \d{15,}']
+  '[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*|- (?:(?:create |delete )?Pod |CronJob \S+ status|event Normal SawCompletedJob).*': ['CronJob \S+ spec.startingDeadlineSeconds: \d{15,}']
 difference: |
   + CronJob tick status.active[tick-29539440].apiVersion: batch/v1
   + CronJob tick status.active[tick-29539440].kind: Job

@@ -1,7 +1,11 @@
 title: A pod is adopted on a node that has an outdated pod
 kubernetes: The controller adopts the pod first. Then it keeps the older of the two pods, even if that pod is not ready and the update deletes it next.
-ours: The planner deletes the outdated pod at once. The adopted pod stays until the update replaces it.
+ours: >-
+  If it is the turn of the outdated pod, the planner deletes that pod at once, even if the adopted
+  pod does not work. The adopted pod then stays until the update replaces it.
 why: A ready pod must not be deleted in favor of a pod that is about to be deleted.
+ourRisk: too few pods run
+advice: Delete an orphan that does not work before you update the DaemonSet.
 explains:
   '- (?:delete Pod|event Normal SuccessfulDelete: Deleted pod:) (\S+)': ['Pod ${1} has no controller', 'update Pod ${1}(\n.*)*\ndelete Pod ${1}']
 difference: |

@@ -3,7 +3,7 @@ kubernetes: The controller deletes the pod again, and records an event. Then it 
 ours: The planner ignores the pod, and does not wait.
 why: The pod is already being deleted.
 explains:
-  '.*': ['delete Pod \S+ \(again\)']
+  '- .*|[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*': ['delete Pod \S+ \(again\)']
 difference: |
   - event Normal SuccessfulDelete: Deleted pod: web-0
 ---

@@ -3,7 +3,7 @@ kubernetes: All pods get the hash label of the newer revision, even if that revi
 ours: Only the pods of the deleted duplicate get the new hash label.
 why: The hash label must identify the template from which the pod was created.
 explains:
-  '.*': ['ControllerRevision \S+ holds the same as another', 'delete ControllerRevision .*']
+  '- .*|[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*|[+] (?:Pod \S+ metadata.labels|ControllerRevision \S+ revision).*': ['ControllerRevision \S+ holds the same as another', 'delete ControllerRevision .*']
 difference: |
   - DaemonSet web status.updatedNumberScheduled: 1
   - Pod old metadata.labels.controller-revision-hash: 2

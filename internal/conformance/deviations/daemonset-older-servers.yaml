@@ -3,7 +3,7 @@ kubernetes: The revision contains "creationTimestamp null", so it counts as a di
 ours: The revision counts as the same template.
 why: A different encoding of the same template is no reason to replace pods.
 explains:
-  '. .*': ['ControllerRevision \S+ data.spec.template.metadata.creationTimestamp: .*']
+  '- .*|[+] (?:Pod web-\* |ControllerRevision \S+ revision|DaemonSet \S+ status).*': ['ControllerRevision \S+ data.spec.template.metadata.creationTimestamp: .*']
 difference: |
   + DaemonSet web status.updatedNumberScheduled: 1
   - create ControllerRevision web-67784c46c

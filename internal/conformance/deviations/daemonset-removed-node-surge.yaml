@@ -4,7 +4,7 @@ kubernetes: Each sync fails before it updates a pod or cleans up the history, un
 ours: The planner updates the other nodes.
 why: The loss of one node must not stop an update.
 explains:
-  '[+] .*|- \S+ \S+ status.*': ["error: couldn't get node for nodeName .*"]
+  '[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*|- \S+ \S+ status.*': ["error: couldn't get node for nodeName .*"]
 difference: |
   + create Pod web-*
   + delete Pod web-1

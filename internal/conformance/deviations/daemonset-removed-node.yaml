@@ -4,7 +4,11 @@ ours: The planner leaves the pod to the pod garbage collector, which deletes the
 why: Such a pod does not run, so it does not count against maxUnavailable.
 explains:
   '- delete Pod (\S+)|- event Normal SuccessfulDelete: Deleted pod: (\S+)': ['Pod ${1}${2} is on a node that does not exist']
-  '- delete ControllerRevision .*|[+] .*|- DaemonSet \S+ status.*': ['Pod \S+ is on a node that does not exist']
+  '. (?:delete ControllerRevision |DaemonSet \S+ status).*': ['Pod \S+ is on a node that does not exist']
+  # That pod does not use up maxUnavailable, so the update goes on.
+  '[+] (?:delete Pod|event Normal SuccessfulDelete:) .*':
+    - 'Pod \S+ is on a node that does not exist'
+    - 'the planner leaves desired - maxUnavailable pods'
 difference: |
   - delete Pod web-0
   - event Normal SuccessfulDelete: Deleted pod: web-0

@@ -4,7 +4,7 @@ kubernetes: Each sync treats the Deployment as just scaled, so the rollout never
 ours: The planner corrects the annotation, and the rollout starts.
 why: A rollout must not be stuck forever.
 explains:
-  '[+] .*|- (Deployment|ReplicaSet) \S+ status.*': ['Kubernetes still counts the Deployment as scaled']
+  '[+] (?:(?:create |delete )?ReplicaSet |Deployment \S+ (?:status|metadata.annotations)|event ).*|- (Deployment|ReplicaSet) \S+ status.*': ['Kubernetes still counts the Deployment as scaled']
 difference: |
   + Deployment web metadata.annotations.deployment.kubernetes.io/revision: 1
   + Deployment web status.conditions[Progressing].lastTransitionTime: 2026-03-01T12:00:00Z

@@ -4,7 +4,7 @@ kubernetes: The controller records the index as both completed and failed. The A
 ours: The index is completed.
 why: The Job must finish.
 explains:
-  '. .*': ['error: .* failedIndexes and completedIndexes overlap']
+  '- .*|[+] (?:(?:create|delete) Pod |delete Job |Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['error: .* failedIndexes and completedIndexes overlap']
 difference: |
   + Job train status.active: 1
   + Job train status.completedIndexes: 0

@@ -2,9 +2,11 @@ title: A terminating pod of an Indexed Job succeeds
 kubernetes: The pod counts as failed when it is deleted. Its index also counts as completed when the pod succeeds.
 ours: The pod counts as failed, and the index runs again.
 why: Each pod must be counted once.
+ourRisk: extra work runs
+advice: Set podReplacementPolicy to Failed, so that a pod counts only when it has finished.
 explains:
   '- Job \S+ status.failedIndexes.*': ['Job \S+ status.uncountedTerminatedPods.failed.*']
-  '. .*': ['breaks a rule: .* pods have succeeded.*', 'Job \S+ status.uncountedTerminatedPods.failed.*']
+  '- .*|[+] (?:(?:create|delete) Pod |Pod \S+\* |Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['breaks a rule: .* pods have succeeded.*', 'Job \S+ status.uncountedTerminatedPods.failed.*']
 difference: |
   - Job train status.completedIndexes: 0
   - Job train status.succeeded: 1

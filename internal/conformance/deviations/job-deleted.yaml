@@ -3,7 +3,9 @@ kubernetes: The controller removes the finalizers of the pods. If the Job also f
 ours: The planner removes the finalizers, and leaves the pods to the garbage collector.
 why: The garbage collector follows the propagation policy of the deletion.
 explains:
-  '.*': ['Job \S+ metadata.deletionTimestamp: .*']
+  '- .*|[+] (?:Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['Job \S+ metadata.deletionTimestamp: .*']
+  # A terminating pod disappears with its finalizer.
+  '[+] delete Pod (\S+)': ['Job \S+ metadata.deletionTimestamp: .*', 'Pod ${1} metadata.deletionTimestamp: .*']
 difference: |
   + Job train status.active: 1
   - Job train status.conditions[Failed].lastProbeTime: 2026-03-01T12:00:00Z

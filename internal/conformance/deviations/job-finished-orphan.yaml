@@ -2,11 +2,13 @@ title: A finished pod has no finalizer
 kubernetes: If the pod is an orphan, the controller adopts and counts it, even if the pod was already counted. The pod can also match a rule of podFailurePolicy that fails the Job.
 ours: The pod is not counted.
 why: Each pod must be counted once.
+ourRisk: extra work runs
+advice: Do not rely on a new Job to count the pods of an earlier one. Make the work safe to repeat.
 explains:
   '- Pod (\S+) metadata.finalizers.*: batch.kubernetes.io/job-tracking': ['Pod ${1} has no controller']
   '- event Warning TooManySucceededPods.*': ['breaks a rule: .* pods have succeeded.*']
-  '.*': ['Pod (\S+) has no finalizer of Jobs', 'Pod \S+ status.phase: Failed', 'Job \S+ spec.podFailurePolicy.rules.\d+..action: FailJob']
-  '. .*': ['breaks a rule: .* pods have succeeded.*', 'Pod \S+ has no controller']
+  '- .*|[+] (?:create Pod |Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['Pod (\S+) has no finalizer of Jobs', 'Pod \S+ status.phase: Failed', 'Job \S+ spec.podFailurePolicy.rules.\d+..action: FailJob']
+  '- .*|[+] (?:(?:create|delete) Pod |Pod \S+\* |Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['breaks a rule: .* pods have succeeded.*', 'Pod \S+ has no controller']
 difference: |
   - Job train status.succeeded: 1
   - breaks a rule: guarantee CountsOnce: 1 pods have succeeded, and were 0

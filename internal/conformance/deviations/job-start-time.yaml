@@ -4,7 +4,7 @@ kubernetes: The controller marks the Job as finished without a startTime. The AP
 ours: The planner writes startTime together with the final condition.
 why: The Job must finish.
 explains:
-  '[+] .*': ['error: .* startTime is required for finished job']
+  '[+] (?:delete Job |Job \S+ status|Pod \S+ metadata.finalizers|event ).*': ['error: .* startTime is required for finished job']
   '[+] Job \S+ status.startTime: .*': []
 difference: |
   + Job train status.completionTime: 2026-03-01T12:00:00Z

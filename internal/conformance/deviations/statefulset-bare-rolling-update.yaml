@@ -1,7 +1,12 @@
 title: The strategy RollingUpdate has no rollingUpdate field, and a pod is missing
 kubernetes: The controller uses the previous status to decide how many recreated pods keep the old revision. That status may count pods that no longer exist.
-ours: The planner counts the pods that exist.
+ours: >-
+  With OrderedReady, the planner counts the pods that exist. With Parallel, each lost pod gets the
+  new template, even with the policy ignoreMaxUnavailable. So evictions can spread a broken
+  template.
 why: Otherwise a pod is created and then replaced at once.
+ourRisk: too few pods run
+advice: Set rollingUpdate.partition, so that lost pods below it keep the old template.
 explains:
   '. (?:Pod \S+ (?:metadata.labels|spec.containers)|StatefulSet \S+ status.\S+(?:Replicas|Revision)|event .* Pod).*': ['.* spec.template..*\nStatefulSet \S+ spec.updateStrategy.type: RollingUpdate']
 difference: |

@@ -3,7 +3,7 @@ kubernetes: The controller still creates new ControllerRevisions and deletes old
 ours: The planner writes only the status.
 why: The garbage collector would have to delete each new object.
 explains:
-  '. .*': ['StatefulSet \S+ metadata.deletionTimestamp: .*']
+  '- .*|[+] StatefulSet \S+ status.*': ['StatefulSet \S+ metadata.deletionTimestamp: .*']
 difference: |
   - StatefulSet web status.collisionCount: 0
   - StatefulSet web status.currentRevision: web-7586645d4c

@@ -1,11 +1,16 @@
 title: A claim is owned by an earlier pod of the same name
 risk: data is lost
 kubernetes: Unless whenScaled is Delete, the controller creates the new pod. The pod uses a claim that the garbage collector is about to delete.
-ours: The planner creates the pod after the old claim is gone.
+ours: >-
+  The planner creates the pod after the old claim is gone. Until then, surplus and unavailable pods
+  stay as if the pod were refused.
 why: Otherwise the data that the pod writes would be lost.
 explains:
   '- (?:breaks a rule: guarantee ClaimsFirst: pod|create Pod|event Normal SuccessfulCreate: Create Pod) (\S+)\b.*|. StatefulSet \S+ status.*': ['breaks a rule: guarantee ClaimsFirst: pod \S*${1} .* belonged to a former pod']
   '(?:. event .* Pod|[+] create PersistentVolumeClaim \S+?|- PersistentVolumeClaim \S+?)[- ](web-\d+)\b.*': ['PersistentVolumeClaim \S+-${1} metadata.ownerReferences.* Pod']
+  '- (?:delete Pod|event Normal SuccessfulDelete:|PersistentVolumeClaim \S+ metadata.ownerReferences).*|. StatefulSet \S+ status.*':
+    - 'PersistentVolumeClaim \S+ belongs to an earlier pod'
+    - 'the planner leaves a pod missing'
 difference: |
   - StatefulSet web status.currentReplicas: 1
   - StatefulSet web status.replicas: 1

@@ -1,11 +1,16 @@
 title: A claim is owned by an earlier StatefulSet of the same name
 risk: data is lost
 kubernetes: The controller creates the pod. The pod uses a claim that the garbage collector is about to delete.
-ours: The planner creates the pod after the old claim is gone, or after its owner reference is removed.
+ours: >-
+  The planner creates the pod after the old claim is gone, or after its owner reference is removed.
+  Until then, surplus and unavailable pods stay as if the pod were refused.
 why: Otherwise the data that the pod writes would be lost.
 explains:
   '- (?:create Pod|event \w+ (?:SuccessfulCreate|FailedCreate): Create Pod) (web-\d+)\b.*': ['PersistentVolumeClaim \S+-${1} belongs to an earlier workload of the same name']
   '. StatefulSet \S+ status.*': ['PersistentVolumeClaim \S+ belongs to an earlier workload of the same name', 'create Pod \S+']
+  '- (?:delete Pod|event Normal SuccessfulDelete:|PersistentVolumeClaim \S+ metadata.ownerReferences).*|. StatefulSet \S+ status.*':
+    - 'PersistentVolumeClaim \S+ belongs to an earlier workload of the same name'
+    - 'the planner leaves a pod missing'
 difference: |
   - StatefulSet web status.currentReplicas: 1
   - StatefulSet web status.replicas: 1

@@ -3,7 +3,7 @@ kubernetes: The revision contains "creationTimestamp null". Unless it is the new
 ours: The revision counts as the same template.
 why: A different encoding of the same template is no reason to replace pods.
 explains:
-  '. .*': ['ControllerRevision \S+ data.spec.template.metadata.creationTimestamp: .*']
+  '- .*|[+] (?:(?:delete )?ControllerRevision |Pod \S+ metadata.labels|StatefulSet \S+ status).*': ['ControllerRevision \S+ data.spec.template.metadata.creationTimestamp: .*']
 difference: |
   + ControllerRevision web-1 revision: 3
   + StatefulSet web status.currentRevision: web-1

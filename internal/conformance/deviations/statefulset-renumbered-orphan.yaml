@@ -3,7 +3,7 @@ kubernetes: The controller adopts the revision, and then renumbers a stale copy 
 ours: One plan adopts the revision, and the next plan renumbers it.
 why: The revision history is preserved.
 explains:
-  '. .*': ['update ControllerRevision : .* not found']
+  '- .*|[+] (?:(?:delete )?ControllerRevision |Pod \S+ metadata.labels|StatefulSet \S+ status).*|[+] (?:(?:create|delete) Pod|event Normal Successful).*': ['update ControllerRevision : .* not found']
 difference: |
   + StatefulSet web status.currentRevision: web-1
   - StatefulSet web status.currentRevision: web-7586645d4c

@@ -1,0 +1,129 @@
+# The deviations that no single snapshot shows. The type row in deviations.go has the fields.
+
+- kind: Deployment, StatefulSet, DaemonSet
+  title: A write is refused while a broken template is rolled out
+  kubernetes: ends the sync, which can hold the rollout back and leave more old pods available
+  ours: >-
+    The other writes continue. At least as many pods stay available as Kubernetes leaves without the
+    refusal.
+  ourRisk: too few pods run
+  advice: Do not rely on a refusal to stop a rollout. Roll back.
+
+- kind: StatefulSet, DaemonSet
+  title: An update cannot delete a pod
+  kubernetes: tries the same pod again, so the update of a StatefulSet stops there
+  ours: >-
+    A DaemonSet without a surge and a Parallel StatefulSet skip the pod, and update the others
+    within maxUnavailable.
+  ourRisk: too few pods run
+  advice: To stop an update, use a partition or OnDelete.
+
+- kind: StatefulSet, DaemonSet
+  title: >-
+    A wrapper drops the creations until other pods are gone, or the deletions of a surge until all
+    new pods exist
+  kubernetes: has no wrappers
+  ours: The planner waits for the dropped action, so each waits for the other forever.
+  ourRisk: the workload is stuck
+  advice: Do not let the wrapper wait for an action that comes in a later plan.
+
+- kind: Deployment
+  title: With Recreate, the ReplicaSet of a rollback cannot be updated
+  kubernetes: ends the sync, so the running pods stay
+  ours: The running pods are deleted, and no new pods start until the refusal ends.
+  ourRisk: too few pods run
+  advice: Remove the cause that the Warning FailedUpdate names, or undo the rollback.
+
+- kind: Deployment
+  title: The API server refuses to update a ReplicaSet again and again
+  kubernetes: logs the error, and records no event
+  ours: From the second refusal on, the Deployment gets the Warning FailedUpdate.
+
+- kind: Deployment
+  title: The selector requires a value of the label pod-template-hash
+  kubernetes: creates ReplicaSets endlessly
+  ours: The selector is an error.
+
+- kind: Deployment
+  title: The annotation deprecated.deployment.rollback.to is set. kubectl has not set it for years
+  kubernetes: rolls back
+  ours: The annotation has no effect.
+
+- kind: Deployment
+  title: The last pods of an old ReplicaSet beyond revisionHistoryLimit are terminating
+  kubernetes: >-
+    deletes the ReplicaSet. Its pods are then missing in status.terminatingReplicas, and with
+    Recreate new pods may start beside them.
+  ours: The ReplicaSet stays until its last pod is gone.
+
+- kind: DaemonSet
+  title: A pod is not available, or must leave its node, while other pods are created
+  kubernetes: starts a surge only after its deletions have succeeded
+  ours: >-
+    One plan deletes and creates. While a deletion is late or refused, each such pod can add one pod
+    to nodes + maxSurge.
+  ourRisk: too many pods run
+  advice: Leave room for two pods on each node. The Warning FailedDelete names a refused deletion.
+
+- kind: DaemonSet
+  title: >-
+    With maxSurge, an unavailable pod gets its replacement while another node finishes its surge
+  kubernetes: gives the freed part of maxSurge to the next node in the same sync
+  ours: The replacement takes the freed part, so the next node gets its new pod later.
+
+- kind: StatefulSet
+  title: With the policy replaceBrokenPods, new pods are refused while old pods are not ready
+  kubernetes: has no such policy, and deletes no further pod
+  ours: >-
+    The policy still deletes each old pod that stays unready for long enough to count as broken.
+  ourRisk: too few pods run
+  advice: Correct the template, or roll back. The Warning FailedCreate names the cause.
+
+- kind: StatefulSet
+  title: With Parallel, kubelets keep rejecting two pods, and the host plans only once per tick
+  kubernetes: scales down and updates, since each creation succeeds
+  ours: >-
+    Each plan creates one of the two pods. So a scale-down, or the update of unavailable pods, can
+    wait forever.
+  ourRisk: the workload is stuck
+  advice: Let the host plan again as soon as it sees its writes.
+
+- kind: StatefulSet
+  title: >-
+    The selector requires a value of a label that the controller sets, such as
+    apps.kubernetes.io/pod-index
+  kubernetes: creates pods that the selector does not match
+  ours: The selector is an error.
+
+- kind: Job
+  title: The selector is empty, with manualSelector
+  kubernetes: adopts every pod of the namespace that has no controller
+  ours: The selector is an error.
+
+- kind: Job
+  title: >-
+    The selector of an Indexed Job requires a value of the label
+    batch.kubernetes.io/job-completion-index
+  kubernetes: creates pods endlessly
+  ours: The selector is an error.
+
+- kind: Job
+  title: >-
+    ttlSecondsAfterFinished is extended so late that the host's cache lacks the edit when the old
+    TTL ends
+  kubernetes: reads the Job again, and keeps it
+  ours: The Job is deleted.
+  ourRisk: data is lost
+  advice: Extend the TTL some minutes before it ends.
+
+- kind: CronJob
+  title: The schedule is edited, and the new schedule was due since the last run
+  kubernetes: starts that run at its next sync, unless another run is due by then
+  ours: The run starts at once.
+  ourRisk: extra work runs
+  advice: Set startingDeadlineSeconds in the same edit.
+
+- kind: CronJob
+  title: Daylight saving time begins or ends
+  kubernetes: omits some runs, for example in time zones that skip midnight
+  ours: Every local time that matches the schedule is found.
