@@ -45,7 +45,14 @@ var (
 	call = regexp.MustCompile(`(?m)(?:^|\$ |\| |&& |: |- )(?:kubectl[ -]kubeplan|kubeplan|go run \./cmd/kubectl-kubeplan) ((?:preview|why|wait|plan)\b[^|>#&\n]*)`)
 )
 
+func skipInModuleCache(t *testing.T) {
+	if _, err := os.Stat("../../plan/controllers"); os.IsNotExist(err) {
+		t.Skip("links lead into the nested modules, which the module cache lacks")
+	}
+}
+
 func TestLinks(t *testing.T) {
+	skipInModuleCache(t)
 	for _, page := range pages(t) {
 		for _, match := range link.FindAllStringSubmatch(codeBlock.ReplaceAllString(read(t, page), ""), -1) {
 			file, anchor, _ := strings.Cut(match[1], "#")
@@ -61,6 +68,7 @@ func TestLinks(t *testing.T) {
 var linkInComment = regexp.MustCompile(`// .*https://github\.com/kubeplan/kubeplan/(?:blob|tree)/main/([\w./-]*\w)(?:#([\w-]+))?`)
 
 func TestLinksOfComments(t *testing.T) {
+	skipInModuleCache(t)
 	checked := 0
 	for _, source := range filesWith(t, ".go") {
 		for _, match := range linkInComment.FindAllStringSubmatch(read(t, source), -1) {
