@@ -10,7 +10,6 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -552,7 +551,6 @@ func upgradeInSteps(o *operator) {
 // has reached all pods.
 func stepsReachAllPods(o *operator) {
 	next := map[string]string{"": "prepare", "prepare": "migrate", "migrate": "finish"}
-	var ended sync.Map
 	stepOf := func(s *store) string { step, _ := s.Status["step"].(string); return step }
 	o.inWorkload(func(s *store, workload plan.Object) { setArgument(workload, stepOf(s)) })
 	o.inStatus(func(s *store, isDone bool) {
@@ -564,16 +562,9 @@ func stepsReachAllPods(o *operator) {
 			o.t.Errorf("the step %q ends with %d of %d pods", step, reached, s.Spec.Replicas)
 		}
 		s.Status["step"] = next[step]
-		ended.Store(step, true)
 	})
 	o.scene = func() {
 		o.patch(o.db, `{"spec": {"changed": true}}`)
-		for _, step := range []string{"prepare", "migrate"} { // one wait is too short for three rollouts
-			o.await("the end of the step "+step, func() bool {
-				_, hasEnded := ended.Load(step)
-				return hasEnded
-			})
-		}
 		o.argument = func() string { return "finish" }
 		o.awaitStore("the last step")
 	}

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/plan/controllers"
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/await"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 )
 
@@ -76,13 +77,11 @@ func drainPod(t *testing.T, c *testenv.Cluster, set string, ordinal int) {
 	const period = 100 * time.Millisecond
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprint(set, "-", ordinal)}}
 	time.Sleep(period + rand.N(period)) // so that the attempts are not in step with the update
-	for start := time.Now(); ; time.Sleep(period) {
+	succeed(t, await.Until(period, time.Minute, func() string {
 		err := c.SubResource("eviction").Create(t.Context(), pod, &policyv1.Eviction{})
 		if err == nil || apierrors.IsNotFound(err) {
-			return
+			return ""
 		}
-		if time.Since(start) > time.Minute {
-			t.Fatal(err)
-		}
-	}
+		return err.Error()
+	}))
 }
