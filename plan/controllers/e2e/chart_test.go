@@ -89,9 +89,14 @@ type helmRelease struct {
 	tool, namespace, folder string
 }
 
-func (r helmRelease) helm(args ...string) (string, error) {
+func (r helmRelease) command(args ...string) *exec.Cmd {
 	command := exec.Command("helm", append(args, "--kubeconfig", r.kubectl.kubeconfig, "--namespace", r.namespace)...)
 	command.Env = append(os.Environ(), "HELM_CACHE_HOME="+r.folder, "HELM_CONFIG_HOME="+r.folder)
+	return command
+}
+
+func (r helmRelease) helm(args ...string) (string, error) {
+	command := r.command(args...)
 	var stderr strings.Builder
 	command.Stderr = &stderr
 	output, err := command.Output()
@@ -150,12 +155,31 @@ func (r helmRelease) compare(c *testenv.Cluster, u upgrade, isServerSide bool) {
 		}
 	}
 
-	const list = "get statefulsets,configmaps -o name"
-	before := strings.Fields(r.run(list))
+	before := r.removable()
 	pods.reset()
-	timeout := map[bool]string{true: "--timeout=25s", false: "--timeout=5m"}[want.status == 1]
-	_, err := r.helm("upgrade", "shop", "testdata/shop", "--set", u.values, "--wait=legacy", timeout)
-	var got chartOutcome
+	result := inBackground(r.T, r.command("upgrade", "shop", "testdata/shop", "--set", u.values, "--wait=legacy", "--timeout=10m"))
+	err := pods.await(veryQuiet, func() string {
+		err := result()
+		if errors.Is(err, errStillRuns) && (want.status != 1 || pods.quietFor() <= hangsAfter) {
+			return fmt.Sprintf("the forecast is %+v, and Helm still runs", want)
+		}
+		if got := r.outcome(err, before, pods); got != want {
+			return fmt.Sprintf("the forecast is %+v, and Helm shows %+v (%v)", want, got, err)
+		}
+		return ""
+	})
+	if err != nil {
+		r.Error(err)
+	}
+}
+
+// removable returns the objects that an upgrade may remove.
+func (r helmRelease) removable() []string {
+	return strings.Fields(r.run("get statefulsets,configmaps -o name"))
+}
+
+// outcome returns what an upgrade with this error has done so far.
+func (r helmRelease) outcome(err error, before []string, pods *observer) (got chartOutcome) {
 	switch {
 	case err == nil:
 		r.run("rollout status deploy/web --timeout=5m")
@@ -164,7 +188,7 @@ func (r helmRelease) compare(c *testenv.Cluster, u upgrade, isServerSide bool) {
 	default:
 		got.status = 1
 	}
-	after := strings.Fields(r.run(list))
+	after := r.removable()
 	for _, name := range before {
 		if !slices.Contains(after, name) {
 			got.removed += name[strings.Index(name, "/")+1:]
@@ -173,9 +197,7 @@ func (r helmRelease) compare(c *testenv.Cluster, u upgrade, isServerSide bool) {
 	if got.status != 2 { // Helm stops at a refusal, and the forecast continues
 		got.lowest = pods.outcome().lowest
 	}
-	if got != want {
-		r.Errorf("the forecast is %+v, and Helm shows %+v (%v)", want, got, err)
-	}
+	return got
 }
 
 // preview returns what the tool expects. Its worst finding must have a reason.

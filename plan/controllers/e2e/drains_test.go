@@ -2,10 +2,11 @@ package e2e
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"os/exec"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 )
@@ -64,25 +65,25 @@ func (d drained) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, tool
 	want := outcome{data.Done, data.Workloads[0].MinAvailable, data.Workloads[0].MaxPods}
 
 	pods.reset()
-	timeout := "--timeout=30s"
-	if want.isDone {
-		timeout = "--timeout=2m"
-	}
-	args = append([]string{"drain", node, "--ignore-daemonsets", timeout}, flags...)
-	answer, err := kubectl.run("", args...)
-	if want.isDone && strings.Contains(answer, "Timeout: request did not complete") {
-		answer, err = kubectl.run("", args...) // kubectl gives up if a busy API server times out
-	}
-	var got outcome
-	for range 60 { // a pod needs a while on another node
-		got = pods.outcome()
-		got.isDone = err == nil && pods.hasNodes()
-		if got.agreesWith(want) && pods.quietFor() > pause {
-			break
+	args = append([]string{"drain", node, "--ignore-daemonsets"}, flags...)
+	result := inBackground(t, kubectl.command(args...))
+	err = pods.await(drainTimeout, func() string {
+		err := result()
+		if strings.Contains(fmt.Sprint(err), "Timeout: request did not complete") {
+			result = inBackground(t, kubectl.command(args...)) // kubectl gives up if a busy API server times out
+			return "the API server has timed out"
 		}
-		time.Sleep(time.Second)
-	}
-	if !got.agreesWith(want) {
-		t.Errorf("the forecast is %+v, and the cluster shows %+v\n%s\n%s", want, got, answer, output)
+		got := pods.outcome()
+		got.isDone = err == nil && pods.hasNodes()
+		switch {
+		case !got.agreesWith(want):
+			return fmt.Sprintf("the forecast is %+v, and the cluster shows %+v", want, got)
+		case pods.quietFor() <= pause, errors.Is(err, errStillRuns) && pods.quietFor() <= hangsAfter:
+			return "the pods may still change"
+		}
+		return ""
+	})
+	if err != nil {
+		t.Errorf("%v\n%s", err, output)
 	}
 }

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"os"
 	"os/exec"
@@ -12,13 +13,16 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/await"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // behindService has the Service first, as Helm writes it.
@@ -114,17 +118,7 @@ func TestEndpointsOnControlPlane(t *testing.T) {
 					t.Fatal(err)
 				}
 				run(before, kubectl, "apply", "--validate=false")
-				testenv.Eventually(t, func() string {
-					var pods corev1.PodList
-					time.Sleep(time.Second)
-					if c.List(t.Context(), &pods, client.InNamespace(namespace)) != nil || len(pods.Items) < 2 || slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool {
-						return len(pod.Status.ContainerStatuses) == 0 || !pod.Status.ContainerStatuses[0].Ready
-					}) {
-						return "the first pods are not ready"
-					}
-					return ""
-				})
-				time.Sleep(2 * time.Second) // for the status of the workload
+				awaitFirstPods(t, c, namespace)
 				var report struct {
 					Workloads []struct{ Seconds float64 }
 					Endpoints []struct{ Moments []readyLevel }
@@ -138,23 +132,51 @@ func TestEndpointsOnControlPlane(t *testing.T) {
 					want = lasting(first, e.Moments)
 				}
 				run(after, kubectl, "apply", "--validate=false")
-				for start, last := time.Now(), 0.0; ; time.Sleep(500 * time.Millisecond) {
+				start, last := time.Now(), 0.0
+				// The endpoints may stay the same for the whole rollout.
+				timeout := time.Duration(report.Workloads[0].Seconds)*time.Second + time.Minute
+				err := await.Until(500*time.Millisecond, timeout, func() string {
 					now, ready := time.Since(start).Seconds(), readyEndpoints(t, c, namespace)
 					if len(real) == 0 || real[len(real)-1].Ready != ready {
 						real, last = append(real, readyLevel{math.Round(now), ready}), now
 					}
 					isOver := now > max(report.Workloads[0].Seconds, last)+pause.Seconds()
 					if got := lasting(first, real); isOver && slices.Equal(got, want) {
-						break
-					} else if now > report.Workloads[0].Seconds+time.Minute.Seconds() {
-						t.Fatalf("the ready endpoints are %v, the forecast was %v", real, report.Endpoints)
+						return ""
 					}
+					return fmt.Sprintf("the ready endpoints are %v, the forecast was %v", real, report.Endpoints)
+				})
+				if err != nil {
+					t.Fatal(err)
 				}
 				t.Logf("before %d, forecast %v, real %v", first, report.Endpoints, real)
 			})
 		})
 	}
 	all.Wait()
+}
+
+// awaitFirstPods waits until the status of the workload shows ready pods, and the endpoints rest.
+func awaitFirstPods(t *testing.T, c *testenv.Cluster, namespace string) {
+	t.Helper()
+	last := -1
+	err := await.Until(2*time.Second, veryQuiet, func() string {
+		isRolledOut := func(workload client.Object) bool {
+			err := c.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "app"}, workload)
+			return err == nil && workloads.Status(workload).Done
+		}
+		if !isRolledOut(&appsv1.Deployment{}) && !isRolledOut(&appsv1.StatefulSet{}) && !isRolledOut(&appsv1.DaemonSet{}) {
+			return "the first pods are not ready"
+		}
+		if ready := readyEndpoints(t, c, namespace); ready != last {
+			last = ready
+			return fmt.Sprintf("the ready endpoints have changed to %d", ready)
+		}
+		return ""
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 func readyEndpoints(t *testing.T, c *testenv.Cluster, namespace string) (ready int) {

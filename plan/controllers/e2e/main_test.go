@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -81,12 +82,52 @@ func newKubectl(t *testing.T, c *testenv.Cluster) kubectl {
 	return kubectl{c.Kubeconfig()}
 }
 
+func (k kubectl) command(args ...string) *exec.Cmd {
+	return exec.Command("kubectl", append(args, "--kubeconfig", k.kubeconfig)...)
+}
+
 func (k kubectl) run(stdin string, args ...string) (string, error) {
-	command := exec.Command("kubectl", append(args, "--kubeconfig", k.kubeconfig)...)
+	command := k.command(args...)
 	command.Stdin = strings.NewReader(stdin)
 	output, err := command.CombinedOutput()
 	if err != nil {
 		err = fmt.Errorf("kubectl %s: %w: %s", strings.Join(args, " "), err, output)
 	}
 	return string(output), err
+}
+
+var errStillRuns = errors.New("the command still runs")
+
+// inBackground starts a command that may hang, and kills it when the test ends. With a short timeout,
+// the command might not get as far as the obstacle on a slow machine.
+func inBackground(t *testing.T, command *exec.Cmd) (result func() error) {
+	t.Helper()
+	var output strings.Builder
+	command.Stdout, command.Stderr = &output, &output
+	if err := command.Start(); err != nil {
+		t.Fatal(err)
+	}
+	var failure error
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		if err := command.Wait(); err != nil {
+			failure = fmt.Errorf("%w: %s", err, &output)
+		}
+	}()
+	t.Cleanup(func() {
+		_ = command.Process.Kill() // it may have ended
+		<-ended
+		if t.Failed() {
+			t.Logf("%s:\n%s", command, &output)
+		}
+	})
+	return func() error {
+		select {
+		case <-ended:
+			return failure
+		default:
+			return errStillRuns
+		}
+	}
 }

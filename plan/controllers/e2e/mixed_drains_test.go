@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/await"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
@@ -59,19 +60,14 @@ func TestMixedDrains(t *testing.T) {
 		}
 	}
 	for i := range all {
-		// A drain that hangs is stopped when the test ends.
-		drain := exec.CommandContext(t.Context(), "kubectl", "drain", namespaceOf(i)+"-a", "--ignore-daemonsets", "--kubeconfig", kubectl.kubeconfig)
-		if err := drain.Start(); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = drain.Wait() })
+		inBackground(t, kubectl.command("drain", namespaceOf(i)+"-a", "--ignore-daemonsets"))
 	}
 	// The outcome has to last for longer than kubectl waits between two attempts.
 	const lasting = 12 * time.Second
-	var differences []string
-	for start, since := time.Now(), time.Now(); time.Since(since) < lasting; time.Sleep(time.Second) {
+	since := time.Now()
+	failure := await.Until(time.Second, drainTimeout, func() string {
 		now := podsOnNodes(t, c)
-		differences = nil
+		var differences []string
 		for i, p := range all {
 			namespace := namespaceOf(i)
 			if got := (drainOutcome{now[namespace+"-a"], before[namespace] - now[namespace]}); got != forecasts[i] {
@@ -80,12 +76,14 @@ func TestMixedDrains(t *testing.T) {
 				since = time.Now()
 			}
 		}
-		// If a pod is back under its name before the disruption controller has seen it go, it
-		// counts as evicted for two minutes.
-		if differences != nil && time.Since(start) > 2*veryQuiet {
-			budgets, _ := kubectl.run("", "get", "pdb", "-A")
-			t.Fatal(strings.Join(append(differences, budgets), "\n"))
+		if differences == nil && time.Since(since) < lasting {
+			return "the outcome has not lasted yet"
 		}
+		return strings.Join(differences, "\n")
+	})
+	if failure != nil {
+		budgets, _ := kubectl.run("", "get", "pdb", "-A")
+		t.Fatalf("%v\n%s", failure, budgets)
 	}
 }
 
@@ -144,8 +142,9 @@ func populate(t *testing.T, c *testenv.Cluster, kubectl kubectl, all []populatio
 func waitUntilAllRun(t *testing.T, c *testenv.Cluster) {
 	t.Helper()
 	last, since := "", time.Now()
-	for start := time.Now(); time.Since(since) < 3*time.Second; time.Sleep(500 * time.Millisecond) {
-		state, missing := "", ""
+	err := await.Until(500*time.Millisecond, veryQuiet, func() string {
+		var state string
+		var missing []string
 		for _, list := range []client.ObjectList{&corev1.PodList{}, &appsv1.DeploymentList{}, &policyv1.PodDisruptionBudgetList{},
 			&corev1.ResourceQuotaList{}} {
 			if err := c.List(t.Context(), list); err != nil {
@@ -164,17 +163,21 @@ func waitUntilAllRun(t *testing.T, c *testenv.Cluster) {
 					isDone = len(obj.Status.Used) > 0
 				}
 				if state += item.(client.Object).GetResourceVersion() + " "; !isDone {
-					missing = plan.RefTo(item.(client.Object)).String()
+					missing = append(missing, plan.RefTo(item.(client.Object)).String())
 				}
 				return nil
 			})
 		}
-		if state != last || missing != "" {
+		if state != last || missing != nil {
 			last, since = state, time.Now()
 		}
-		if missing != "" && time.Since(start) > veryQuiet {
-			t.Fatalf("%s is not ready", missing)
+		if time.Since(since) < 3*time.Second {
+			return fmt.Sprintf("the cluster is not at rest, and these objects are not ready: %q", missing)
 		}
+		return ""
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -11,11 +11,13 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/await"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
@@ -422,6 +424,32 @@ func apply(t *testing.T, kubectl kubectl, namespace, manifests string) {
 	}
 }
 
+// awaitSurroundings waits until the quotas have a status, and the other Deployments have their pods.
+func awaitSurroundings(t *testing.T, c *testenv.Cluster, namespace string) {
+	t.Helper()
+	ctx, here := t.Context(), client.InNamespace(namespace)
+	err := await.Until(time.Second, veryQuiet, func() string {
+		quotas, deployments := &corev1.ResourceQuotaList{}, &appsv1.DeploymentList{}
+		if err := errors.Join(c.List(ctx, quotas, here), c.List(ctx, deployments, here)); err != nil {
+			return err.Error()
+		}
+		for _, quota := range quotas.Items {
+			if len(quota.Status.Used) < len(quota.Spec.Hard) {
+				return "the quota " + quota.Name + " is not counted"
+			}
+		}
+		for _, d := range deployments.Items {
+			if d.Status.ReadyReplicas < *d.Spec.Replicas {
+				return fmt.Sprintf("%s has %d ready pods", d.Name, d.Status.ReadyReplicas)
+			}
+		}
+		return ""
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func (o obstacle) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, tool, namespace string) {
 	pods := follow(t, c, namespace)
 	if strings.Contains(o.name, "PodSecurity") {
@@ -431,7 +459,7 @@ func (o obstacle) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, too
 	}
 	if o.around != "" {
 		apply(t, kubectl, namespace, o.around)
-		time.Sleep(2 * time.Second) // the status of a quota is needed
+		awaitSurroundings(t, c, namespace)
 	}
 	if o.before.pod != "" {
 		apply(t, kubectl, namespace, o.manifest(o.before))
@@ -451,21 +479,24 @@ func (o obstacle) compare(t *testing.T, c *testenv.Cluster, kubectl kubectl, too
 		t.Fatal(err)
 	}
 	workload := objects[0].(client.Object)
-	var got outcome
-	for start := time.Now(); time.Since(start) < 5*time.Minute; time.Sleep(time.Second) {
+	applied := time.Now() // kubectl may have needed a while
+	err = pods.await(veryQuiet, func() string {
 		if err := c.Get(t.Context(), client.ObjectKeyFromObject(workload), workload); err != nil {
 			t.Fatal(err)
 		}
-		got = pods.outcome()
+		got := pods.outcome()
 		got.isDone = workloads.Status(workload).Done
-		since := min(pods.quietFor(), time.Since(start)) // kubectl may have needed a while
-		if since > quiet && got.agreesWith(want) || since > 90*time.Second {
-			break
+		switch {
+		case !got.agreesWith(want):
+			return fmt.Sprintf("the forecast is %+v, and the cluster shows %+v", want, got)
+		case min(pods.quietFor(), time.Since(applied)) <= quiet:
+			return "the pods may still change"
 		}
-	}
-	if !got.agreesWith(want) {
+		return ""
+	})
+	if err != nil {
 		state, _ := kubectl.run("", "get", "events,pods", "--namespace", namespace)
-		t.Errorf("the forecast is %+v, and the cluster shows %+v\n%s\n%s", want, got, picture, state)
+		t.Errorf("%v\n%s\n%s", err, picture, state)
 	}
 }
 
