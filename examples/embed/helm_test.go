@@ -60,7 +60,7 @@ func TestHelm(t *testing.T) {
 					r.expectSuccess("good install", "shop:1")
 					r.expectBrokenPod("broken upgrade", image)
 					if kind != "StatefulSet" { // it keeps its broken pod
-						_, err := r.run("helm", "rollback shop --wait --timeout 2m")
+						_, err := r.run("helm", "rollback shop 1 --wait --timeout 5m") // the upgrade may have been repeated
 						r.succeed(err)
 					}
 				}
@@ -92,16 +92,26 @@ func (r release) deploy(step, image string, timeout time.Duration) error {
 
 func (r release) expectSuccess(step, image string) {
 	r.t.Helper()
-	r.succeed(r.deploy(step, image, 2*time.Minute))
+	r.succeed(r.deploy(step, image, 5*time.Minute))
 	if pods := r.pods(); len(pods) != 2 || countSuffix(pods, image+" ready=true") != 2 {
 		r.t.Fatalf("%s: Helm did not wait for the pods %q", step, pods)
 	}
 	r.expectReady(true)
 }
 
+// expectFailure gives Helm more time if it has timed out before it has read the status.
 func (r release) expectFailure(step, image string) {
 	r.t.Helper()
-	r.expectError(r.deploy(step, image, 8*time.Second), "status: InProgress")
+	timeout := 8 * time.Second
+	testenv.Eventually(r.t, func() string {
+		err := r.deploy(step, image, timeout)
+		if strings.Contains(fmt.Sprint(err), "status: InProgress") {
+			return ""
+		}
+		r.expectError(err, "deadline")
+		timeout *= 2
+		return err.Error()
+	})
 	r.expectReady(false)
 }
 

@@ -36,7 +36,7 @@ func (s scene) followREADME() {
 		s.t.Helper()
 		for _, command := range commands[:count] {
 			if strings.HasPrefix(command, "go run . ") {
-				s.kubectl("wait crd --all --for=condition=Established") // "go run" compiles longer than that
+				s.kubectlWait("crd --all --for=condition=Established") // "go run" compiles longer than that
 				s.startOperator("embed")
 			} else {
 				s.kubectl(strings.TrimPrefix(command, "kubectl "))
@@ -54,13 +54,13 @@ func (s scene) followREADME() {
 
 	typeNext(4) // two labels, the image, and the wait for the condition
 	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8 ready=true", "orders-2 redis:8 ready=true")
-	s.kubectl("wait db/orders --for=condition=Ready=False")
+	s.kubectlWait("db/orders --for=condition=Ready=False")
 	typeNext(1)
 	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true", "orders-2 redis:8.2 ready=true")
 
 	typeNext(2)
-	s.kubectl("wait pvc data-orders-0 data-orders-1 --for=jsonpath={.spec.resources.requests.storage}=2Gi")
-	s.kubectl("wait db/orders --for=condition=Ready")
+	s.kubectlWait("pvc data-orders-0 data-orders-1 --for=jsonpath={.spec.resources.requests.storage}=2Gi")
+	s.kubectlWait("db/orders --for=condition=Ready")
 	s.await(s.pods, "orders-0 redis:8.2 ready=true", "orders-1 redis:8.2 ready=true")
 	scale := s.kubectl("get db orders --subresource scale -o jsonpath={.status}")
 	if want := `{"replicas":2,"selector":"database=orders"}`; scale != want {
@@ -85,9 +85,9 @@ func (s scene) makeMistakes() {
 		}
 	}
 	s.kubectl(fmt.Sprintf(patch, "image", `"redis:8 "`)) // no pod may have this space
-	s.kubectl(`wait db/orders --for=jsonpath='{.status.conditions[?(@.type=="Ready")].status}'=False`)
+	s.kubectlWait(`db/orders --for=jsonpath='{.status.conditions[?(@.type=="Ready")].status}'=False`)
 	s.kubectl(fmt.Sprintf(patch, "image", `"redis:8.2"`))
-	s.kubectl("wait db/orders --for=condition=Ready")
+	s.kubectlWait("db/orders --for=condition=Ready")
 }
 
 // A second replica has to be ready without the Lease, or a rolling update of the operator hangs.
