@@ -71,6 +71,13 @@
   kubernetes: gives the freed part of maxSurge to the next node in the same sync
   ours: The replacement takes the freed part, so the next node gets its new pod later.
 
+- kind: DaemonSet
+  title: A node joins before each plan, and the host plans only once per tick
+  kubernetes: has no such host
+  ours: Each plan creates a missing pod. So unavailable old pods stay until no more nodes join.
+  ourRisk: the workload is stuck
+  advice: Let the host plan again as soon as it sees its writes.
+
 - kind: StatefulSet
   title: With the policy replaceBrokenPods, new pods are refused while old pods are not ready
   kubernetes: has no such policy, and deletes no further pod
