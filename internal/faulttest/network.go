@@ -5,7 +5,7 @@
 //
 //	config := rest.CopyConfig(cluster.Config)
 //	config.Wrap(faulttest.NewNetwork(t, "pods").Wrap)
-//	pods := faulttest.WatchPods(t, clientset.CoreV1().Pods(namespace), "app=web")
+//	pods := faulttest.WatchPods(t, clientset.CoreV1().Pods(namespace), "app=web", testenv.Eventually)
 //
 // With the flag -lag 2s, the tests take minutes.
 package faulttest

@@ -67,9 +67,9 @@ func TestFaults(t *testing.T) {
 		config.Wrap(network.Wrap)
 		succeed(t, c.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 		pods := kubernetes.NewForConfigOrDie(c.Config).CoreV1().Pods(namespace)
-		web := faulttest.WatchPods(t, pods, "app=web")
-		db := faulttest.WatchPods(t, pods, "app=db")
-		tasks := faulttest.WatchPods(t, pods, "app=task")
+		web := faulttest.WatchPods(t, pods, "app=web", testenv.Eventually)
+		db := faulttest.WatchPods(t, pods, "app=db", testenv.Eventually)
+		tasks := faulttest.WatchPods(t, pods, "app=task", testenv.Eventually)
 
 		leader := start(t, config, namespace)
 		deployment := c.Apply(t, fmt.Sprintf(replicated, "Deployment", namespace, "web", 10))[0]
@@ -115,7 +115,7 @@ func TestFaults(t *testing.T) {
 // expectCleanup checks that the pods of a deleted Job lose their finalizer.
 func expectCleanup(t *testing.T, c *testenv.Cluster, namespace string) {
 	pods, own := kubernetes.NewForConfigOrDie(c.Config).CoreV1().Pods(namespace), metav1.ListOptions{LabelSelector: "app=endless"}
-	watched := faulttest.WatchPods(t, pods, own.LabelSelector)
+	watched := faulttest.WatchPods(t, pods, own.LabelSelector, testenv.Eventually)
 	endless := c.Apply(t, fmt.Sprintf(job, namespace, "endless"))[0]
 	watched.AwaitCreated(4)
 	succeed(t, c.Delete(t.Context(), endless, client.PropagationPolicy(metav1.DeletePropagationBackground)))

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest"
 )
 
@@ -87,7 +88,7 @@ func TestDatabaseInEnvtest(t *testing.T) {
 	if err := c.Create(t.Context(), resource("orders", nil)); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, func() bool { return phase(t, c, "orders") == "Ready" })
+	eventually(t, c, func() bool { return phase(t, c, "orders") == "Ready" })
 }
 
 // migrations runs a Job for each migration, and reports how it ended.
@@ -298,13 +299,15 @@ func reconcileOnce(t *testing.T, operator reconcile.Reconciler, name string) {
 	}
 }
 
-func eventually(t *testing.T, isDone func() bool) {
+// eventually waits for a condition. Each new state of the pods restarts its deadline.
+func eventually(t *testing.T, c client.Client, isDone func() bool) {
 	t.Helper()
-	for start := time.Now(); !isDone(); time.Sleep(50 * time.Millisecond) {
-		if time.Since(start) > time.Minute {
-			t.Fatal("not done after a minute")
+	testenv.Eventually(t, func() string {
+		if isDone() {
+			return ""
 		}
-	}
+		return "not done, with the pods " + podsOf(t, c)
+	})
 }
 
 // resource is a custom resource.
