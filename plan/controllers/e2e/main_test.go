@@ -98,8 +98,8 @@ func (k kubectl) run(stdin string, args ...string) (string, error) {
 
 var errStillRuns = errors.New("the command still runs")
 
-// inBackground starts a command that may hang, and kills it when the test ends. With a short timeout,
-// the command might not get as far as the obstacle on a slow machine.
+// inBackground starts a command that may hang, and kills it when the test ends. With a short
+// timeout, the command might not get as far as the obstacle on a slow machine.
 func inBackground(t *testing.T, command *exec.Cmd) (result func() error) {
 	t.Helper()
 	var output strings.Builder

@@ -94,7 +94,8 @@ func (c repeatedChange) remedyFor(t *trial, fix string) (r remedy) {
 	return r
 }
 
-// testPrintedAdvice follows each fix that preview prints for a repeated key, in a release of its own.
+// testPrintedAdvice follows each fix that preview prints for a repeated key, in a release of its
+// own.
 func testPrintedAdvice(parent *trial) {
 	for number, c := range repeatedChanges {
 		parent.Run(c.name, func(test *testing.T) {
