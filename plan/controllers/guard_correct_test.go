@@ -435,11 +435,15 @@ func (o *operator) setSecret(name, value string) {
 // podsWith counts the pods whose argument begins with a text.
 func (o *operator) podsWith(prefix string) (count int) {
 	for _, pod := range o.pods() {
-		if strings.HasPrefix(strings.Join(pod.Spec.Containers[0].Args, ""), prefix) {
+		if hasArgument(pod.Spec, prefix) {
 			count++
 		}
 	}
 	return count
+}
+
+func hasArgument(spec corev1.PodSpec, prefix string) bool {
+	return strings.HasPrefix(strings.Join(spec.Containers[0].Args, ""), prefix)
 }
 
 // rollOutSecret gives a Secret one value after the other, each as soon as enough pods have the
@@ -451,21 +455,27 @@ func (o *operator) rollOutSecret(pods int, values ...string) {
 	}
 }
 
-// For three tokens, new pods do not become ready. Then a token has to reach a pod, although the
-// next one comes every five seconds.
+// For three tokens, new pods do not become ready. Then the guard has to let a token pass, although
+// the next one comes every five seconds. The rotation ends there: only a further plan with the same
+// token makes room for the pod, and on a slow machine the next token would always come first.
 func tokenAfterOutage(o *operator) {
 	o.db.Spec.Replicas = 1
 	o.followSecrets()
 	o.scene = func() {
 		o.rollOutSecret(1, "bad1", "bad2", "bad3")
 		var rotated time.Time
-		o.await("a pod with a good token", func() bool {
+		o.await("a ReplicaSet with a good token", func() bool {
 			if time.Since(rotated) > 5*time.Second {
 				rotated = time.Now()
 				o.setSecret("db", "good"+rand.Text())
 			}
-			return o.podsWith("good") > 0
+			sets := &appsv1.ReplicaSetList{}
+			o.list(sets)
+			return slices.ContainsFunc(sets.Items, func(rs appsv1.ReplicaSet) bool {
+				return hasArgument(rs.Spec.Template.Spec, "good")
+			})
 		})
+		o.await("a pod with a good token", func() bool { return o.podsWith("good") > 0 })
 	}
 }
 
