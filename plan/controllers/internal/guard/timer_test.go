@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -128,6 +130,25 @@ func TestNoWaitGrows(t *testing.T) {
 			c.expectWarning("")
 		})
 	}
+}
+
+// Pods that are never ready use up maxSurge. Each token still reaches a pod, although the next one
+// comes after five seconds.
+func TestTokensReachPodsAfterAnOutage(t *testing.T) {
+	onCluster(t, "Deployment", "Deployment", func(c *cluster) {
+		c.settle()
+		for token, version := range []string{"bad", "bad", "bad", "v1", "v1", "v1"} {
+			c.release(image(version), func(workload plan.Object) { setArgument(workload, token) })
+			c.run(5 * time.Second)
+			hasToken := func(pod *corev1.Pod) bool {
+				return slices.Contains(pod.Spec.Containers[0].Args, fmt.Sprint(token))
+			}
+			if !slices.ContainsFunc(c.pods(), hasToken) {
+				c.Fatalf("no pod has the token %d", token)
+			}
+		}
+		c.expectWarning("")
+	})
 }
 
 // A wait ends with the plan that does not wait. The next update starts from the beginning.
