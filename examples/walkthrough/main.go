@@ -92,7 +92,7 @@ func find(names []string) ([]chapter, error) {
 		}
 	}
 	for _, name := range names {
-		if strings.Contains(name, "/") {
+		if strings.Contains(filepath.ToSlash(name), "/") {
 			c, err := read(name, os.DirFS(filepath.Dir(name)), filepath.Base(name))
 			if err != nil {
 				return nil, err

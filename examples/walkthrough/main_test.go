@@ -11,7 +11,7 @@ import (
 )
 
 func TestChapters(t *testing.T) {
-	chapters, err := filepath.Glob("chapters/*")
+	chapters, err := filepath.Glob("chapters/[^.]*") // the Finder of macOS adds .DS_Store
 	if err != nil || len(chapters) == 0 {
 		t.Fatalf("no chapters (%v)", err)
 	}
@@ -35,6 +35,7 @@ func TestRun(t *testing.T) {
 			stderr: "[1/1] replicaset: "},
 		{name: "a script of your own", args: []string{"./testdata/own.txt"}, stdout: "# Two pods.\n$ kubectl create -f web.yaml\nreplicaset.apps/web created\n",
 			stderr: "[1/1] ./testdata/own.txt: 3 commands"},
+		{name: "a path as the system writes it", args: []string{filepath.Join("testdata", "own.txt")}, stdout: "# Two pods.", stderr: "[1/1] testdata"},
 		{name: "a session copied from a terminal", args: []string{"./testdata/copied.txt"},
 			stdout: "$ kubectl create -f web.yaml\nreplicaset.apps/web created\n$ kubectl scale rs/web --replicas 5\nreplicaset.apps/web scaled\n",
 			stderr: "[1/1] ./testdata/copied.txt: 4 commands"},
