@@ -14,12 +14,15 @@ import (
 
 // completions are the scripts that complete commands, by shell. They ask complete, and so does the
 // script for kubectl, which runs it for "kubectl kubeplan".
+//
+// macOS has bash 3.2. It lacks compopt, and joins a slice of an array if IFS has no space.
 var completions = map[string]string{
 	"bash": `_kubeplan() {
-  local IFS=$'\n' reply
+  local reply
   reply=$(kubeplan __complete "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+  local IFS=$'\n'
   COMPREPLY=(${reply%:*})
-  if [ "${reply##*:}" = 6 ]; then compopt -o nospace; fi
+  if [ "${reply##*:}" = 6 ]; then compopt -o nospace 2>/dev/null; fi
 }
 complete -F _kubeplan -o default kubeplan
 `,
