@@ -13,7 +13,8 @@ import (
 // TestCompletion asks as the shells and kubectl do, with the scripts that the program prints.
 func TestCompletion(t *testing.T) {
 	bin := t.TempDir()
-	build := exec.Command("go", "build", "-ldflags=-s", "-o", bin, "../../cmd/kubectl-kubeplan") // -s links faster
+	// -s links faster. Git refuses a checkout of another user, as in a container.
+	build := exec.Command("go", "build", "-ldflags=-s", "-buildvcs=false", "-o", bin, "../../cmd/kubectl-kubeplan")
 	if output, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
