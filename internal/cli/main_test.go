@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -112,13 +113,14 @@ func TestGolden(t *testing.T) {
 		{name: "usage-stream", reason: "requests bring their own policy", args: "plan -stream -policy x"},
 		{name: "usage-stream-text", reason: "answers are JSON", args: "plan -stream -o text"},
 	}
+	asOnUnix := strings.NewReplacer(`testdata\`, "testdata/", syscall.ENOENT.Error(), "no such file or directory")
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			stdin := ""
 			if tt.stdin != "" {
 				stdin = read(t, filepath.Join("testdata", tt.stdin))
 			}
-			compareGolden(t, tt.name, session(strings.Fields(tt.args), stdin))
+			compareGolden(t, tt.name, asOnUnix.Replace(session(strings.Fields(tt.args), stdin)))
 		})
 	}
 }
