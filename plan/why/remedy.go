@@ -16,7 +16,9 @@ type Remedy struct {
 }
 
 // String returns the command for a shell. A comment has the note, and says if something changes.
-func (r Remedy) String() string {
+func (r Remedy) String() string { return r.withComment("  # ") }
+
+func (r Remedy) withComment(start string) string {
 	var args []string
 	for _, word := range r.Command {
 		args = append(args, quote(word))
@@ -27,7 +29,7 @@ func (r Remedy) String() string {
 		note = words.Sentences("changes the cluster", note)
 	}
 	if note != "" {
-		line += "  # " + note
+		line += start + note
 	}
 	return line
 }
