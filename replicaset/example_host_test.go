@@ -1,6 +1,7 @@
 package replicaset_test
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -21,9 +22,11 @@ func runHost(store *apiserver.Server) (wake time.Time, err error) {
 			return result.Wake, err // plan again at that time, or after a change
 		}
 		for _, action := range result.Actions {
-			if _, err := store.Send(time.Now(), action); err != nil {
-				return time.Now().Add(time.Second), err
-			}
+			_, failure := store.Send(time.Now(), action)
+			err = cmp.Or(err, failure) // go on, or one refused pod blocks all later actions
+		}
+		if err != nil {
+			return time.Now().Add(time.Second), err
 		}
 	}
 }
