@@ -280,6 +280,30 @@ func TestClaimsStayWhileScaleDownWaits(t *testing.T) {
 	expect(t, "plan once web-0 is ready", lines(c.plan(t, statefulset.Policy{}).Actions), "update PersistentVolumeClaim data-web-1"+newOwner+" +Pod/web-1")
 }
 
+// While a scale-down waits, Recreate gives claims only to the old pods that it deletes anyway.
+func TestClaimsWhileScaleDownOfRecreateWaits(t *testing.T) {
+	options := []func(*appsv1.StatefulSet){recreate, claims("data"), retention(retain, remove)}
+	mixed := updated(1, options...)
+	for _, tt := range []struct {
+		name string
+		c    *cluster
+		want string // the owner of the claim of the surplus pod
+	}{
+		{"a pod in range is not ready", web(1, options...).pod(0, unready).pod(1), ""},
+		{"a pod in range is missing", web(1, options...).pod(1), ""},
+		{"the surplus pod is evicted", web(1, options...).pod(0, unready).pod(1, deleting), ""},
+		{"the new template has no revision yet", web(1, options...).image("app:2").pod(0, unready).pod(1), ""},
+		{"the surplus pod is updated", mixed.pod(0, unready).pod(1, mixed.runs("app:2")), ""},
+		{"the surplus pod is old", updated(1, options...).pod(0, unready).pod(1), "Pod web-1"},
+		{"the wait is over", web(1, options...).pod(0).pod(1).pod(2), "Pod web-1"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			tt.c.claim("data", 0).claim("data", 1).carryOutUpdates(t)
+			expect(t, "owners", []string{ownersOf(tt.c.Claims[1])}, tt.want)
+		})
+	}
+}
+
 func TestNewPodAndClaim(t *testing.T) {
 	c := web(4, claims("data"), start(3), func(sts *appsv1.StatefulSet) {
 		sts.TypeMeta = metav1.TypeMeta{APIVersion: "example.com/v1", Kind: "Database"}

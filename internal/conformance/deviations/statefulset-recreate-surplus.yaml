@@ -3,7 +3,7 @@ kubernetes: The controller deletes the old pods before it applies the retention 
 ours: The claims are deleted with the surplus pod, before any new pod is created.
 why: The retention policy asks for that, and no later plan could delete the claims.
 ourRisk: data is lost
-advice: With Recreate, do not change the template in the edit that moves the ordinals or scales down.
+advice: With Recreate, let an update finish before you move the ordinals or scale down. Change the template only when no surplus pod is left.
 explains:
   '[+] PersistentVolumeClaim \S+ metadata.ownerReferences\[(web-\d+)\].*':
     - 'StatefulSet \S+ spec.updateStrategy.type: Recreate'
