@@ -49,6 +49,9 @@ func drawScaledStatefulSet(t *rapid.T) plan.Object {
 			WhenScaled:  appsv1.DeletePersistentVolumeClaimRetentionPolicyType,
 		}
 	}
+	if plantest.Rarely(t, "Recreate", 4) {
+		set.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{Type: appsv1.RecreateStatefulSetStrategyType}
+	}
 	return set
 }
 
