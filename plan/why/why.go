@@ -137,7 +137,7 @@ func explainWorkload(cluster *subject.Cluster, workload plan.Object) *finding.Fi
 // explainPod answers about the workload of a pod, if it has one.
 func explainPod(cluster *subject.Cluster, pod *corev1.Pod) *finding.Finding {
 	p := cluster.Examine(pod)
-	found := first(podRules, p)
+	found := controllers.AsAttempt(p, first(podRules, p))
 	if p.Workload != nil {
 		found.Subject, found.Impact = plan.RefTo(p.Workload), controllers.Impact(cluster, p.Workload)
 	}
