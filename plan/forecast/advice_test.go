@@ -24,6 +24,7 @@ func TestAdviceIsTrue(t *testing.T) {
 	const mount = "volumeMounts: [{name: data, mountPath: /data}],"
 	set := app("StatefulSet", ownClaims+"serviceName: old,", "", mount)
 	deletesClaims := app("StatefulSet", ownClaims+"persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete},", "", mount)
+	scales := app("StatefulSet", ownClaims+whenScaled, "", mount)
 	const labels, moreLabels = "{app: web}", "{app: web, tier: db}"
 	for name, c := range map[string]struct {
 		base, from, to string
@@ -40,6 +41,9 @@ func TestAdviceIsTrue(t *testing.T) {
 		"podManagementPolicy":             {base: set, from: "replicas:", to: "podManagementPolicy: Parallel, replicas:", keepsPods: true},
 		"larger claims":                   {base: set, from: "1Gi", to: "2Gi", keepsPods: true},
 		"larger claims, with whenDeleted": {base: deletesClaims, from: "1Gi", to: "2Gi", keepsPods: true},
+		"no replicas":                     {base: set, from: "replicas: 2", to: "podManagementPolicy: Parallel", keepsPods: true},
+		"no replicas, with whenScaled":    {base: scales, from: "replicas: 2", to: "podManagementPolicy: Parallel", keepsPods: true},
+		"fewer replicas, serviceName":     {base: scales, from: "replicas: 2", to: "replicas: 1, serviceName: new"},
 		"renamed claims":                  {base: set, from: "name: data", to: "name: files"},
 		"template of a Job":               {base: job("name: web", "", ""), from: "web:1", to: "web:2"},
 		"class of a load balancer": {
@@ -110,7 +114,13 @@ func follow(t *testing.T, fix string, old, changed plan.Object) (losses []string
 		t.Error("the fix deletes claims")
 	}
 
+	if strings.Contains(fix, "spec.replicas to 2") {
+		changed.(*appsv1.StatefulSet).Spec.Replicas = new(int32(2))
+	}
 	settle(cluster.Create(changed))
+	if len(sim.List[*corev1.Pod](cluster, "")) < len(oldPods) || len(sim.List[*corev1.PersistentVolumeClaim](cluster, "")) < len(oldClaims) {
+		t.Error("the fix scales down")
+	}
 	state := cluster.State()
 	stored, _ := state.Get(plan.RefTo(changed))
 	if objects.IsWorkload(stored) && !workloads.Status(stored).Done {

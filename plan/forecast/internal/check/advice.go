@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -43,6 +44,10 @@ func fixForImmutable(step *release.Step) string {
 		fix = "Keep the old value, or delete the StatefulSet with --cascade=orphan before you apply the change. " +
 			"The new StatefulSet adopts the running pods."
 	}
+	if before, after := objects.Replicas(old), objects.Replicas(next); after < before {
+		fix += fmt.Sprintf(" Set spec.replicas to %d in the manifest, or the StatefulSet scales down to %d%s.", before, after,
+			onlyIf(canAdoptPods(next, old) && deletesWhenScaled(next), " and deletes the PVCs of the other pods"))
+	}
 	lost := uncovered(claimTemplateNames(old), claimTemplateNames(next))
 	if len(lost) > 0 {
 		fix += " The new pods lack the data of the volumeClaimTemplate " + words.Some(lost) + ", so make a backup."
@@ -75,7 +80,7 @@ func lossOf(obj plan.Object) string {
 	switch obj := obj.(type) {
 	case *appsv1.StatefulSet:
 		if deletesClaims(obj) {
-			return down + " First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, " +
+			return down + " First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, " +
 				"or the PVCs and their data are deleted too."
 		}
 		return down

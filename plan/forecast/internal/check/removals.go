@@ -2,10 +2,13 @@ package check
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -59,10 +62,14 @@ func checkRemovals(p *change) (found finding.List) {
 	return found
 }
 
-// checkRecreated finds a claim that the tool deletes in order to create it again.
+// checkRecreated finds a claim that the tool deletes in order to create it, or its StatefulSet, again.
 func checkRecreated(p *change) (found finding.List) {
 	const fix = "Update the PVC in place. Do not make it a hook, and do not force its replacement."
 	for _, step := range p.Recreated {
+		if set, isSet := step.Live.(*appsv1.StatefulSet); isSet && deletesClaims(set) {
+			found = append(found, p.checkRemovedSet(set).WithFix(step.Tool.Title+" creates the StatefulSet again. "+
+				"Set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in an earlier, separate change.")...)
+		}
 		claim, isClaim := step.Live.(*corev1.PersistentVolumeClaim)
 		if !isClaim {
 			continue
@@ -80,6 +87,38 @@ func checkRecreated(p *change) (found finding.List) {
 		}
 	}
 	return found
+}
+
+// checkScaledClaims finds the pods whose claims the change deletes through whenScaled.
+func checkScaledClaims(p *change) (found finding.List) {
+	for _, m := range p.Rollouts {
+		var names []string
+		for _, pod := range m.Pods() {
+			if !m.Write.IsRecreated && losesClaims(m.Desired, pod.Name) && !losesClaims(m.Before(), pod.Name) {
+				names = append(names, pod.Name)
+			}
+		}
+		if names != nil {
+			found.Add(finding.Warning, reasons.DataDeleted, m.Ref, "whenScaled is Delete, so the change deletes the PVCs of %s", words.Some(names))
+		}
+	}
+	return found.WithFix("To keep the data, keep these pods, or set persistentVolumeClaimRetentionPolicy.whenScaled to Retain.")
+}
+
+// losesClaims reports whether a workload removes a pod as surplus, together with its claims.
+func losesClaims(workload plan.Object, pod string) bool {
+	set, isSet := workload.(*appsv1.StatefulSet)
+	if !isSet || !deletesWhenScaled(set) {
+		return false
+	}
+	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod, set.Name+"-"))
+	index := int32(ordinal) - generic.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start
+	return err == nil && (index < 0 || index >= objects.Replicas(set))
+}
+
+func deletesWhenScaled(set *appsv1.StatefulSet) bool {
+	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
+	return len(set.Spec.VolumeClaimTemplates) > 0 && policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
 
 func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
