@@ -35,7 +35,7 @@ func (s scene) followREADME() {
 	typeNext := func(count int) {
 		s.t.Helper()
 		for _, command := range commands[:count] {
-			if strings.HasPrefix(command, "go run . ") {
+			if command == "go run ." {
 				s.kubectlWait("crd --all --for=condition=Established") // "go run" compiles longer than that
 				s.startOperator("embed")
 			} else {

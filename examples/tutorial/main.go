@@ -1,7 +1,10 @@
 // Tutorial is the program of docs/tutorial.md. It needs no cluster.
 //
-//	go run ./examples/tutorial plan              calls the StatefulSet planner twice
-//	go run ./examples/tutorial roll [SELECTOR]   updates three pods, and those of the selector last
+// The command plan calls the StatefulSet planner twice. The command roll updates three pods. If you
+// add a label selector, it updates the matching pods last.
+//
+//	go run ./examples/tutorial plan
+//	go run ./examples/tutorial roll
 package main
 
 import (

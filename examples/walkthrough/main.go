@@ -1,10 +1,13 @@
 // Walkthrough runs kubectl sessions on a simulated cluster, and prints each command with its
 // output. The planners of this module are the controllers of that cluster.
 //
-//	go run ./examples/walkthrough               runs all chapters
-//	go run ./examples/walkthrough replicaset    runs the named chapters
-//	go run ./examples/walkthrough -list         lists the chapters
-//	go run ./examples/walkthrough ./my.txt      runs your own script
+// Without arguments, it runs all chapters. You can also name chapters, list them, or run your own
+// script:
+//
+//	go run ./examples/walkthrough
+//	go run ./examples/walkthrough replicaset
+//	go run ./examples/walkthrough -list
+//	go run ./examples/walkthrough ./my.txt
 //
 // A chapter is a folder in chapters/: a script (session.txt, see package script) and the manifests
 // that it applies. The script says what each command is expected to print. If a command prints

@@ -11,12 +11,16 @@
 //
 // The package cluster starts Kubernetes with kubelets, containerd and runc. It needs user
 // namespaces, but no Docker. The script setup prepares its programs, or says what the machine
-// lacks. In this folder, with -timeout 80m -v:
+// lacks. Run the tests in this folder, with -timeout 80m -v. To run one scene of steering, or all
+// scenes with another version:
 //
-//	go test -run Scenes/reboot            # one scene of steering
-//	go test -run Scenes -checkout /path   # the same scenes with another version
-//	go test -run Apps -focus CronJob      # some tests of SIG Apps
-//	go test -run Apps -control            # against the controllers of Kubernetes
+//	go test -run Scenes/reboot
+//	go test -run Scenes -checkout /path
+//
+// To run some tests of SIG Apps, or all of them against the controllers of Kubernetes:
+//
+//	go test -run Apps -focus CronJob
+//	go test -run Apps -control
 //
 // A failed test keeps the logs of its cluster, and prints their folder. Timings are noisy, so a
 // scene asserts only orders and counts.

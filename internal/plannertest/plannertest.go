@@ -9,8 +9,10 @@
 // The properties themselves are the strict Subjects of package plantest. The simpler tests in
 // bounds_test.go use only package plain. Read them first.
 //
-//	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0 # more and other snapshots
-//	go test ./rollout -run 'States$' -states 300000                   # all states
+// To check more and other snapshots, or all states:
+//
+//	go test ./rollout -run Guarantee -rapid.checks 1000 -rapid.seed 0
+//	go test ./rollout -run 'States$' -states 300000
 //
 // The defaults of -rapid.checks and -states depend on the switch of package testsize. Without it,
 // the search for a mutant begins with a saved seed. If such tests become slow after you have
