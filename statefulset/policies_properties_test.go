@@ -310,7 +310,7 @@ func (p planned) onDeleteAsks() error {
 }
 
 // oneAtATime: with IgnoreMaxUnavailable and Parallel, an update deletes one pod, and none below a
-// pod that is down. The highest pod that is down does go.
+// pod that is down. The highest pod that is down is deleted, unless it has to wait for a creation.
 func (p planned) oneAtATime() error {
 	if !p.policy.IgnoreMaxUnavailable || !p.is("RollingUpdate") || p.isOrdered() {
 		return nil
@@ -322,10 +322,24 @@ func (p planned) oneAtATime() error {
 		return fmt.Errorf("%d pods are updated at once, the lowest is %s", len(deleted), deleted[0].Name)
 	}
 	pod := p.down()[highestDown]
-	if pod != nil && p.isOutdatedFollower(pod) && !p.isHeld(pod) && !p.deletes(pod) && !p.changesClaimOwners() {
+	if pod == nil || !p.isOutdatedFollower(pod) {
+		return nil
+	}
+	mayStay := p.isHeld(pod) || p.changesClaimOwners() || p.isNeededUntilCreation(pod)
+	if !mayStay && !p.deletes(pod) {
 		return fmt.Errorf("%s blocks the update, and is not replaced", pod.Name)
 	}
 	return nil
+}
+
+// isNeededUntilCreation: while a pod or a claim has yet to be created, an update of one pod at a
+// time leaves replicas - 1 pods that may serve.
+func (p planned) isNeededUntilCreation(pod *corev1.Pod) bool {
+	// No pod crashes here, and withPromises hides that a pod has never been ready.
+	mayServe := func(pod *corev1.Pod) bool { return pods.IsActive(pod) && !pods.CannotStart(pod) }
+	inRange := generic.Without(p.pods, p.isSurplus)
+	awaitsCreation := len(inRange) < p.replicas || p.creates("PersistentVolumeClaim")
+	return awaitsCreation && mayServe(pod) && len(generic.Filter(inRange, mayServe)) <= p.replicas-1
 }
 
 // onlyBrokenPodsAreReplaced: while a pod is down, an OrderedReady update deletes only the pod that
