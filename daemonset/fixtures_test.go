@@ -170,6 +170,14 @@ func relabeled(p *corev1.Pod) { p.Labels["app"] = "other" }
 func failed(p *corev1.Pod)    { unready(p); p.Status.Phase = corev1.PodFailed }
 func succeeded(p *corev1.Pod) { unready(p); p.Status.Phase = corev1.PodSucceeded }
 
+// neverReady makes a pod whose Ready condition has been false since its start.
+func neverReady(p *corev1.Pod) {
+	p.Status.StartTime = new(p.CreationTimestamp)
+	p.Status.Conditions = []corev1.PodCondition{{
+		Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: p.CreationTimestamp,
+	}}
+}
+
 // unscheduled makes a pod that the scheduler has not bound yet. It requires its node.
 func unscheduled(p *corev1.Pod) {
 	unready(p)
