@@ -63,7 +63,7 @@
 // # Differences from Kubernetes
 //
 // The zero [Policy] does what the Job controller and the TTL controller of Kubernetes 1.37 do with
-// their default feature gates. [The list of deviations] has the differences.
+// their default feature gates. [The list of deviations] has the known differences.
 //
 // [The list of deviations]: https://github.com/kubeplan/kubeplan/blob/main/internal/conformance/DEVIATIONS.md
 // [the manual]: https://github.com/kubeplan/kubeplan/blob/main/docs/embedding.md

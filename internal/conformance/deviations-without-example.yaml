@@ -28,6 +28,13 @@
   advice: Do not let the wrapper wait for an action that comes in a later plan.
 
 - kind: Deployment
+  title: The template changes between each two plans, and maxSurge is 0 or used up
+  kubernetes: creates the new ReplicaSet and scales down old ones in one sync, so the rollout goes on
+  ours: Each plan only creates an empty ReplicaSet, so no new pod starts.
+  ourRisk: the workload is stuck
+  advice: Keep each template until its first pod exists.
+
+- kind: Deployment
   title: With Recreate, the ReplicaSet of a rollback cannot be updated
   kubernetes: ends the sync, so the running pods stay
   ours: The running pods are deleted, and no new pods start until the refusal ends.

@@ -2,7 +2,8 @@ title: A Job fails while pods are still running
 kubernetes: The controller deletes the pods before it writes the failure into the status. If the controller crashes between these steps, the pods count as failed, and the Job continues.
 ours: >-
   The planner first writes the condition FailureTarget. Then it removes the finalizers, and then it
-  deletes the pods. So the pods keep running while the API server refuses the status.
+  deletes the pods. So the pods keep running while the API server refuses the status, or the
+  updates of these pods.
 why: A crash must not change the result or the counters of a Job.
 ourRisk: too many pods run
 advice: >-

@@ -6,7 +6,7 @@ ours: >-
   template.
 why: Otherwise a pod is created and then replaced at once.
 ourRisk: too few pods run
-advice: Set rollingUpdate.partition, so that lost pods below it keep the old template.
+advice: Set rollingUpdate.partition above 0, so that lost pods below it keep the old template.
 explains:
   '. (?:Pod \S+ (?:metadata.labels|spec.containers)|StatefulSet \S+ status.\S+(?:Replicas|Revision)|event .* Pod).*': ['.* spec.template..*\nStatefulSet \S+ spec.updateStrategy.type: RollingUpdate']
 difference: |
