@@ -56,10 +56,11 @@ func (s *scene) review(obj plan.Object) error {
 	first, _ := found.admitted.(*corev1.Pod)
 	m.HasNewPods = m.HasNewPods || isPod
 	a.isAnswered = a.isAnswered || first != nil || found.refusal != ""
+	isOfRefusedKind := isPod != m.behaviors.IsOfClaims // a refusal is either for pods or for claims
 	switch {
 	case found.refusal != "":
 		return forbidden(found.refusal)
-	case found.admitted == nil && m.behaviors.Refusal != "" && isPod != m.behaviors.IsOfClaims:
+	case found.admitted == nil && m.behaviors.Refusal != "" && isOfRefusedKind:
 		return forbidden(m.behaviors.Refusal)
 	case !isPod:
 		return nil
