@@ -18,7 +18,9 @@ func TestFailedAttempt(t *testing.T) {
 	start := metav1.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 	end := metav1.NewTime(start.Add(5 * time.Minute))
 	oncePerIndex := func(job *batchv1.Job) {
-		job.Spec.CompletionMode, job.Spec.Completions, job.Spec.BackoffLimitPerIndex = new(batchv1.IndexedCompletion), new(int32(2)), new(int32(0))
+		job.Spec.CompletionMode = new(batchv1.IndexedCompletion)
+		job.Spec.Completions = new(int32(2))
+		job.Spec.BackoffLimitPerIndex = new(int32(0))
 	}
 	for name, tt := range map[string]struct {
 		phase     corev1.PodPhase
@@ -41,16 +43,21 @@ func TestFailedAttempt(t *testing.T) {
 			phase: corev1.PodRunning, retries: 6, since: 20 * time.Second, want: why.Stuck,
 			edit: func(job *batchv1.Job) {
 				codes := &batchv1.PodFailurePolicyOnExitCodesRequirement{Operator: "In", Values: []int32{1}}
-				job.Spec.PodFailurePolicy = &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{Action: "FailJob", OnExitCodes: codes}}}
+				rules := []batchv1.PodFailurePolicyRule{{Action: "FailJob", OnExitCodes: codes}}
+				job.Spec.PodFailurePolicy = &batchv1.PodFailurePolicy{Rules: rules}
 			},
 		},
 		"the last attempt of an index": {phase: corev1.PodRunning, retries: 6, since: 20 * time.Second, edit: oncePerIndex, want: why.Stuck},
 		"the index has failed": {
 			phase: corev1.PodFailed, retries: 6, since: time.Second, want: why.Stuck,
-			edit: func(job *batchv1.Job) { oncePerIndex(job); job.Status.FailedIndexes = new("0") },
+			edit: func(job *batchv1.Job) {
+				oncePerIndex(job)
+				job.Status.FailedIndexes = new("0")
+			},
 		},
 	} {
-		spec := corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, NodeName: "n1", Containers: []corev1.Container{{Name: "app", Image: "app"}}}
+		spec := corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, NodeName: "n1"}
+		spec.Containers = []corev1.Container{{Name: "app", Image: "app"}}
 		job := &batchv1.Job{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "task", UID: "task", CreationTimestamp: start},
 			Spec:       batchv1.JobSpec{BackoffLimit: &tt.retries, Template: corev1.PodTemplateSpec{Spec: spec}},
