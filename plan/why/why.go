@@ -111,7 +111,6 @@ func explain(cluster *subject.Cluster, ref plan.Ref) (found *finding.Finding) {
 		found.Statement = words.Sentences(found.Statement, found.Aside)
 	}
 	found.Fixes, found.Aside = operators.RespectOwners(cluster, found.Fixes), ""
-	controllers.WarnOfOwnedClaims(cluster, found)
 	return found
 }
 

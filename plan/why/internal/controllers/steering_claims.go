@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"fmt"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -15,7 +14,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
-	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
 // explainOwnedClaim names the claim for which steering keeps a pod, and asks a person. A Wait names
@@ -31,7 +29,7 @@ func (s steering) explainOwnedClaim(wait plan.Wait) *finding.Finding {
 	}
 	for _, member := range s.members {
 		sts, isStatefulSet := member.(*appsv1.StatefulSet)
-		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID || !isInRange(sts, pod.Name) {
+		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID || !subject.IsInRange(sts, pod.Name) {
 			continue // a surplus pod is meant to own its claims
 		}
 		if claim, _ := pods.OwnedClaim(pod, sts, find); claim != nil {
@@ -46,34 +44,4 @@ func (s steering) explainOwnedClaim(wait plan.Wait) *finding.Finding {
 		}
 	}
 	return nil
-}
-
-// WarnOfOwnedClaims says if a command deletes a pod that still owns a claim after a canceled
-// scale-down. The statement says it too, because it is also shown without the commands.
-func WarnOfOwnedClaims(cluster *subject.Cluster, found *finding.Finding) {
-	for i, command := range found.Fixes {
-		args := command.Args // kubectl -n NAMESPACE delete pod, and a name or the selector of a revision
-		if len(args) < 6 || args[3] != "delete" || args[4] != "pod" {
-			continue
-		}
-		for _, pod := range objects.List[*corev1.Pod](cluster, args[2]) {
-			const revision = appsv1.StatefulSetRevisionLabel
-			if last := args[len(args)-1]; last != pod.Name && last != revision+"="+pod.Labels[revision] {
-				continue
-			}
-			p := cluster.Examine(pod)
-			sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet)
-			if !isStatefulSet || !isInRange(sts, pod.Name) {
-				continue // a surplus pod is meant to own its claims
-			}
-			if claim, _ := pods.OwnedClaim(pod, sts, p.Claim); claim != nil {
-				warning := fmt.Sprintf("Deleting pod %s also deletes PVC %s, so first remove the pod from the ownerReferences of its PVCs", pod.Name, claim.Name)
-				for _, said := range []*string{&found.Statement, &found.Fixes[i].Note} {
-					if !strings.Contains(*said, warning) { // the finding may come from the answer about a part
-						*said = words.Sentences(*said, warning)
-					}
-				}
-			}
-		}
-	}
 }

@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"fmt"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -91,7 +90,7 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 	var help fix.Commands
 	switch {
 	case wait.Delete.Name != "":
-		help = fix.Change(owner.Namespace, "delete %s %s", strings.ToLower(wait.Delete.Kind), wait.Delete.Name)
+		help = cluster.Delete(wait.Delete)
 		if pod, isPod := cluster.Get(wait.Delete).(*corev1.Pod); isPod {
 			found.Cause, found.Facts = whyDelete(workload, pod)
 			if own := cluster.Examine(pod).Diagnose(); own != nil {
@@ -110,7 +109,9 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 		revision := selected[appsv1.StatefulSetRevisionLabel]
 		found.Cause = "delete all pods of revision " + revision + " so that the update can continue"
 		found.Facts = []string{keepsUnreadyPods}
-		help = fix.Change(owner.Namespace, "delete %s -l %s", strings.ToLower(wait.Delete.Kind), wait.Selector)
+		isSelected := func(pod *corev1.Pod) bool { return selected.AsSelector().Matches(labels.Set(pod.Labels)) }
+		deleted := generic.Filter(objects.List[*corev1.Pod](cluster, owner.Namespace), isSelected)
+		help = cluster.DeletePods(deleted, owner.Namespace, "delete pod -l %s", wait.Selector)
 	case wait.Object.Kind == "ReplicaSet": // it is being deleted
 		found.Reason, found.Culprit = reasons.FinalizerPending, wait.Object
 		help = fix.RemoveFinalizers(wait.Object)
@@ -159,7 +160,7 @@ func whyDelete(workload plan.Object, pod *corev1.Pod) (request string, facts []s
 		return request + " so that the StatefulSet can create a pod with this name", []string{
 			"the existing pod does not belong to the StatefulSet",
 		}
-	case isStatefulSet && !isInRange(sts, pod.Name):
+	case isStatefulSet && !subject.IsInRange(sts, pod.Name):
 		return request + " so that the scale-down can continue", []string{
 			"the StatefulSet waits, because this pod and at least one other pod are not available",
 		}

@@ -102,6 +102,16 @@ func (f *Finding) But(note *Finding) *Finding {
 	return note
 }
 
+// StatementWithWarnings returns the statement of a concluded finding with the warnings of its
+// commands, because lists and conditions show no commands.
+func (f *Finding) StatementWithWarnings() string {
+	warnings := f.Fixes.Warnings()
+	if warnings == "" {
+		return f.Statement
+	}
+	return words.Sentences(f.Statement, warnings)
+}
+
 // IsPlainDone reports whether a concluded finding says that nothing needs attention.
 func (f *Finding) IsPlainDone() bool { return f.Verdict == Done && f.Reason == "" }
 

@@ -17,6 +17,9 @@ type Command struct {
 	Changes bool     // the command changes something
 	Note    string   // what the command shows, when to run it, or what to do next
 
+	// Warnings say how to keep the data that the command, or the advice in its note, would lose.
+	Warnings []string
+
 	// Edits is the object whose spec the command changes, if there is one. An owner of that object
 	// would revert the change.
 	Edits plan.Ref
@@ -50,7 +53,8 @@ func Look(namespace, format string, args ...any) Commands {
 	return Commands{{Args: line}}
 }
 
-// Change is like [Look], for a change that no owner reverts, such as the deletion of a pod.
+// Change is like [Look], for a change that no owner reverts. If the change deletes pods, use
+// subject.Cluster.DeletePods.
 func Change(namespace, format string, args ...any) Commands {
 	r := Look(namespace, format, args...)
 	r[0].Changes = true
@@ -73,6 +77,22 @@ func (c Commands) With(note string, args ...any) Commands {
 	c = slices.Clone(c)
 	c[len(c)-1].Note = fmt.Sprintf(note, args...)
 	return c
+}
+
+// Warn returns the commands with warnings for the last one.
+func (c Commands) Warn(warnings []string) Commands {
+	c = slices.Clone(c)
+	c[len(c)-1].Warnings = warnings
+	return c
+}
+
+// Warnings returns each warning of the commands once, as sentences.
+func (c Commands) Warnings() string {
+	var all []string
+	for _, command := range c {
+		all = append(all, command.Warnings...)
+	}
+	return words.Sentences(generic.Distinct(all)...)
 }
 
 // Then returns the commands, and more after them.

@@ -18,7 +18,6 @@ import (
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
-	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/kubelet"
 	"github.com/kubeplan/kubeplan/plan/why/internal/network"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
@@ -93,7 +92,7 @@ func AddSettings(p subject.Pod, found *finding.Finding) {
 		advice = "make the init container accept the files of an earlier run"
 		if volume.EmptyDir != nil && p.Workload != nil {
 			found.Fixes = found.Fixes.
-				Then(fix.Change(p.Namespace, "delete pod %s", p.Name).
+				Then(p.Delete().
 					With("the volume is an emptyDir, so the next pod starts without these files"))
 		}
 	case (isDenied || cannotWrite.MatchString(complaint)) && hasAssignedUser(p):

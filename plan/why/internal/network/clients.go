@@ -198,7 +198,7 @@ func WhyBackendUnknown(cluster *subject.Cluster, obj plan.Object) string {
 			continue
 		}
 		if answer := cluster.Explain(plan.RefTo(r.Service)); answer.Verdict != finding.Done || !s.hasPodsInInput() {
-			return answer.Statement
+			return answer.StatementWithWarnings()
 		}
 	}
 	return ""

@@ -135,7 +135,7 @@ func explainEviction(cluster *subject.Cluster, pod *corev1.Pod, refusal *schedul
 				found.Verdict = finding.OnItsWay
 			}
 			found.Statement = fmt.Sprintf("%s, because pod %s is not ready", waits, cause.Subject.Name)
-			found.AddStep(cause.Subject, cause.Statement)
+			found.AddStep(cause.Subject, cause.StatementWithWarnings())
 			found.Fixes = cause.Fixes.Then(found.Fixes)
 			return found
 		}

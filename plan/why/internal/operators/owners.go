@@ -120,7 +120,7 @@ func (o Owner) WhyItFails() *finding.Finding {
 	if o.own != nil && o.worst.Verdict == finding.OnItsWay {
 		o.own.Transient, o.own.Unknown = true, o.worst.Unknown
 		o.own.Add("%s is not done yet", kinds.Short(o.worst.Subject))
-		o.own.Add("%s", o.worst.Statement)
+		o.own.Add("%s", o.worst.StatementWithWarnings())
 	}
 	return o.own
 }
