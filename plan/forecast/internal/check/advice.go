@@ -98,9 +98,3 @@ func lossOf(obj plan.Object) string {
 	}
 	return ""
 }
-
-// deletesClaims reports whether the claims of a StatefulSet are deleted together with it.
-func deletesClaims(set *appsv1.StatefulSet) bool {
-	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
-	return policy != nil && policy.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
-}
