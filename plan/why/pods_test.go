@@ -280,7 +280,8 @@ func TestEditTemplate(t *testing.T) {
 		{&batchv1.Job{}, "kubectl -n shop get job/db -o yaml"},
 	} {
 		test.workload.SetName("db")
-		if got := fmt.Sprint(commandsOf(subject.Pod{Pod: pod, Workload: test.workload}.EditTemplate())); got != "["+test.want+"]" {
+		p := Options{}.inquiry(snapshot.New(noon())).PodOf(test.workload, pod)
+		if got := fmt.Sprint(commandsOf(p.EditTemplate())); got != "["+test.want+"]" {
 			t.Errorf("got  %s\nwant %s", got, test.want)
 		}
 	}

@@ -72,7 +72,8 @@ func ChangeSpec(verb string, object plan.Ref, flags ...string) Commands {
 // Edit returns the command that opens an object in an editor.
 func Edit(object plan.Ref) Commands { return ChangeSpec("edit", object) }
 
-// With returns the commands with a note for the last one.
+// With returns the commands with a note for the last one. A note stands between commands that
+// people paste. So it may name things, but it quotes no message or log, and has no shell syntax.
 func (c Commands) With(note string, args ...any) Commands {
 	c = slices.Clone(c)
 	c[len(c)-1].Note = fmt.Sprintf(note, args...)

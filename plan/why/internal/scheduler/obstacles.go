@@ -366,7 +366,7 @@ func (p pendingPod) blockedBy(old *corev1.Pod, o obstacle) finding.Finding {
 			requested := nodematch.Requests(&p.Spec)[o.resource]
 			found.Fixes = found.Fixes.
 				Then(p.EditTemplate()[:1].
-					With("to keep the strategy, lower the %s request (now %s)%s", o.resource, &requested, p.OrAdd("a node")))
+					With("to keep the strategy, lower the %s request from %s%s", o.resource, &requested, p.OrAdd("a node")))
 		}
 	case scheduling.HostPortInUse:
 		found.Cause = fmt.Sprintf("the old pod holds hostPort %s", strings.Join(hostPorts(old), ", "))
