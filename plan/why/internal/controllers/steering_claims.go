@@ -37,7 +37,9 @@ func (s steering) explainOwnedClaim(wait plan.Wait) *finding.Finding {
 				Reason:  reasons.ManualActionRequired,
 				Culprit: plan.RefTo(claim),
 				Cause:   fmt.Sprintf("pod %s owns its claim %s, so replacing the pod would lose its data", pod.Name, claim.Name),
-				Fixes:   fix.Change(pod.Namespace, "edit pvc %s", claim.Name).With("remove the pod from metadata.ownerReferences"),
+				Fixes: fix.Change(pod.Namespace, "edit pvc %s", claim.Name).
+					With("remove the pod from metadata.ownerReferences").
+					Warn(s.cluster.Examine(pod).TerminatingClaimWarnings()), // after the edit, steering deletes the pod
 				// Kubernetes corrects the owner when it finds the pod available.
 				Transient: pods.IsReady(pod) && s.cluster.Since(s.lastChange()) <= subject.Late,
 			}

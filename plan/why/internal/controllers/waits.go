@@ -199,11 +199,13 @@ func WhyNotReplaced(cluster *subject.Cluster, workload plan.Object) *finding.Fin
 	if old <= 0 || sts.Status.CurrentRevision == sts.Status.UpdateRevision {
 		return nil
 	}
+	outdated := generic.Filter(cluster.PodsOf(sts), func(pod *corev1.Pod) bool { return isOutdated(pod, sts) })
 	return &finding.Finding{
 		Reason: reasons.ManualActionRequired,
 		Cause: fmt.Sprintf("the update strategy is OnDelete, so you have to delete %s of the old revision",
 			text.Count(int(old), "pod")),
 		Fixes: fix.Look(sts.Namespace, "get pods -L %s", appsv1.ControllerRevisionHashLabelKey).
-			With("shows the revision of each pod. The new revision is %s", sts.Status.UpdateRevision),
+			With("shows the revision of each pod. The new revision is %s", sts.Status.UpdateRevision).
+			Warn(cluster.DataWarnings(outdated...)),
 	}
 }

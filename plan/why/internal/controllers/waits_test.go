@@ -50,3 +50,24 @@ func TestAwaited(t *testing.T) {
 		}
 	}
 }
+
+// A deletion by a selector warns about the selected pods, and about no others.
+func TestDeletionBySelectorWarns(t *testing.T) {
+	now := metav1.Unix(0, 0)
+	var all []plan.Object
+	for _, revision := range []string{"old", "new"} {
+		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: revision, DeletionTimestamp: &now}}
+		claim.Spec.VolumeName = "disk"
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: revision}}
+		pod.Labels = map[string]string{"app": "db", "revision": revision}
+		source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim.Name}}
+		pod.Spec.Volumes = []corev1.Volume{{VolumeSource: source}}
+		all = append(all, pod, claim)
+	}
+	cluster := subject.NewCluster(snapshot.New(now.Time, all...), subject.Settings{})
+	sts := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db"}}
+	warnings := request(cluster, plan.Wait{Selector: "app=db,revision=old"}, sts).Fixes.Warnings()
+	if !strings.Contains(warnings, "PVC old") || strings.Contains(warnings, "PVC new") {
+		t.Errorf("want a warning only about the PVC old, got %q", warnings)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
@@ -108,6 +109,9 @@ func (f *Finding) StatementWithWarnings() string {
 	warnings := f.Fixes.Warnings()
 	if warnings == "" {
 		return f.Statement
+	}
+	if f.Reason == reasons.ManualActionRequired { // the statement itself asks for the deletion
+		return words.Sentences(warnings, f.Statement)
 	}
 	return words.Sentences(f.Statement, warnings)
 }

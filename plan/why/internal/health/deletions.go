@@ -18,9 +18,9 @@ import (
 // protections are the finalizers that keep storage while it is in use, each with the note for
 // "kubectl describe". To remove such a finalizer can lose data, so no answer offers that.
 var protections = map[string]string{
-	"kubernetes.io/pv-protection": "shows which PVC is bound to the volume. " +
+	"kubernetes.io/pv-protection": "shows which PVC is bound to the volume. Back up the data first. " +
 		"When that PVC is gone, the volume is deleted, and its data may be deleted too",
-	"kubernetes.io/pvc-protection": "shows which pods use the PVC. " +
+	"kubernetes.io/pvc-protection": "shows which pods use the PVC. " + subject.RetainVolume + ". " +
 		"When the last pod is gone, the PVC is deleted, and its volume may be deleted too",
 }
 
@@ -37,7 +37,7 @@ func HeldBy(finalizers []string, object plan.Object) *finding.Finding {
 	describe := fix.Look(ref.Namespace, "describe %s", ref)
 	for _, finalizer := range finalizers {
 		if note, isProtected := protections[finalizer]; isProtected {
-			found.Fixes = describe.With("%s. Back up the data first", note)
+			found.Fixes = describe.With("%s", note)
 			return found
 		}
 	}

@@ -31,6 +31,7 @@ func WhyNotGone(p subject.Pod) *finding.Finding {
 	switch hasTime := p.Now().Before(p.DeletionTimestamp.Add(pods.Patience)); {
 	case len(p.Finalizers) > 0 && (isDue || !hasTime):
 		found := health.HeldBy(p.Finalizers, p.Pod)
+		found.Fixes = found.Fixes.Warn(p.Cluster.DataWarnings(p.Pod)) // without its finalizers, the pod is gone
 		if p.Spec.NodeName != "" && p.Node() == nil && p.Cluster.Knows("Node") {
 			found.Add("the pod is bound to node %s, which is not in the list of nodes", p.Spec.NodeName)
 		}

@@ -2,14 +2,19 @@ package subject
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
+	"github.com/kubeplan/kubeplan/plan/why/internal/words"
 )
 
 // DeletePods makes each command that deletes pods, so that none lacks the warnings about their data.
@@ -18,11 +23,16 @@ func (cluster *Cluster) DeletePods(deleted []*corev1.Pod, namespace, format stri
 	return fix.Change(namespace, format, args...).Warn(cluster.DataWarnings(deleted...))
 }
 
-// Delete returns the command that deletes an object by its name.
+// Delete returns the command that deletes a pod, or a Job or a node with its pods.
 func (cluster *Cluster) Delete(object plan.Ref) fix.Commands {
 	var deleted []*corev1.Pod
-	if pod, isPod := cluster.Get(object).(*corev1.Pod); isPod {
-		deleted = append(deleted, pod)
+	switch obj := cluster.Get(object).(type) {
+	case *corev1.Pod:
+		deleted = []*corev1.Pod{obj}
+	case *batchv1.Job:
+		deleted = cluster.PodsOf(obj)
+	case *corev1.Node:
+		deleted = cluster.PodsAt()[obj.Name]
 	}
 	return cluster.DeletePods(deleted, object.Namespace, "delete %s %s", strings.ToLower(object.Kind), object.Name)
 }
@@ -34,14 +44,66 @@ func (p Pod) Delete() fix.Commands { return p.Cluster.Delete(p.Ref("Pod", p.Name
 func (cluster *Cluster) DataWarnings(deleted ...*corev1.Pod) (warnings []string) {
 	for _, pod := range deleted {
 		p := cluster.Examine(pod)
-		sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet)
-		if !isStatefulSet || !IsInRange(sts, pod.Name) {
-			continue // a surplus pod is meant to own its claims
-		}
-		if claim, _ := pods.OwnedClaim(pod, sts, p.Claim); claim != nil {
-			warnings = append(warnings, fmt.Sprintf(
-				"Deleting pod %s also deletes PVC %s, so first remove the pod from the ownerReferences of its PVCs", pod.Name, claim.Name))
+		warnings = slices.Concat(warnings, p.TerminatingClaimWarnings(), p.ownedClaimWarnings())
+	}
+	return warnings
+}
+
+// RetainVolume is the safe step for a terminating claim, whose deletion nobody can take back.
+const RetainVolume = "Back up the data first, and set the reclaim policy of the volume to Retain"
+
+// TerminatingClaimWarnings is about the claims that exist only as long as a pod uses them.
+func (p Pod) TerminatingClaimWarnings() (warnings []string) {
+	for _, claim := range p.claimsWithData() {
+		if claim.DeletionTimestamp != nil {
+			warnings = append(warnings, fmt.Sprintf("first set the reclaim policy of volume %s to Retain, "+
+				"because its PVC %s is terminating, and is deleted when no pod uses it", claim.Spec.VolumeName, claim.Name))
 		}
 	}
 	return warnings
+}
+
+// ownedClaimWarnings is about the claims that the garbage collector deletes after the pod. A pod
+// can still own its claims after a canceled scale-down.
+func (p Pod) ownedClaimWarnings() []string {
+	if sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet); isStatefulSet && deletesWhenScaled(sts) {
+		if !IsInRange(sts, p.Name) {
+			return nil // a surplus pod is meant to own its claims
+		}
+		if _, isKnown := pods.OwnedClaim(p.Pod, sts, p.Claim); !isKnown {
+			return []string{"first check that no PVC of StatefulSet " + sts.Name + " has a pod in its ownerReferences, " +
+				"because deleting that pod also deletes the PVC"}
+		}
+	}
+	isPod := func(owner metav1.OwnerReference) bool { return owners.RefersTo(owner, p.Pod) }
+	var owned []string
+	for _, claim := range p.claimsWithData() {
+		if claim.DeletionTimestamp == nil && slices.ContainsFunc(claim.OwnerReferences, isPod) {
+			owned = append(owned, claim.Name)
+		}
+	}
+	if owned == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("first remove pod %s from the ownerReferences of its PVCs, because deleting the pod also deletes %s",
+		p.Name, words.Named("PVC", owned))}
+}
+
+// claimsWithData returns the claims of the pod that have a volume. It leaves out ephemeral volumes,
+// which are meant to be deleted with the pod.
+func (p Pod) claimsWithData() (claims []*corev1.PersistentVolumeClaim) {
+	for _, volume := range p.Spec.Volumes {
+		if volume.PersistentVolumeClaim == nil {
+			continue
+		}
+		if claim := p.Claim(volume.PersistentVolumeClaim.ClaimName); claim != nil && claim.Spec.VolumeName != "" {
+			claims = append(claims, claim)
+		}
+	}
+	return claims
+}
+
+func deletesWhenScaled(sts *appsv1.StatefulSet) bool {
+	policy := sts.Spec.PersistentVolumeClaimRetentionPolicy
+	return policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
