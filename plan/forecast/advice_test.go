@@ -44,8 +44,11 @@ func TestAdviceIsTrue(t *testing.T) {
 		"no replicas":                     {base: set, from: "replicas: 2", to: "podManagementPolicy: Parallel", keepsPods: true},
 		"no replicas, with whenScaled":    {base: scales, from: "replicas: 2", to: "podManagementPolicy: Parallel", keepsPods: true},
 		"fewer replicas, serviceName":     {base: scales, from: "replicas: 2", to: "replicas: 1, serviceName: new"},
-		"renamed claims":                  {base: set, from: "name: data", to: "name: files"},
-		"template of a Job":               {base: job("name: web", "", ""), from: "web:1", to: "web:2"},
+		"moved ordinals": {
+			base: scales, from: "replicas:", to: "podManagementPolicy: Parallel, ordinals: {start: 1}, replicas:",
+		},
+		"renamed claims":    {base: set, from: "name: data", to: "name: files"},
+		"template of a Job": {base: job("name: web", "", ""), from: "web:1", to: "web:2"},
 		"class of a load balancer": {
 			base: serviceWith("type: LoadBalancer,", "port: 80"), from: "type:", to: "loadBalancerClass: a.io/b, type:",
 		},
@@ -99,7 +102,8 @@ func follow(t *testing.T, fix string, old, changed plan.Object) (losses []string
 		"name: disk, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}", "provisioner: a.io/b"))))
 	settle(cluster.Create(old))
 	oldPods, oldClaims := sim.List[*corev1.Pod](cluster, ""), sim.List[*corev1.PersistentVolumeClaim](cluster, "")
-	if strings.Contains(fix, "whenDeleted to Retain") {
+	safeSteps, _, _ := strings.Cut(fix, "delete the ") // a later step may come too late
+	if strings.Contains(safeSteps, "whenDeleted to Retain in the cluster") {
 		set := sim.List[*appsv1.StatefulSet](cluster, "")[0]
 		set.Spec.PersistentVolumeClaimRetentionPolicy.WhenDeleted = "Retain"
 		settle(cluster.Update(set))
@@ -114,7 +118,10 @@ func follow(t *testing.T, fix string, old, changed plan.Object) (losses []string
 		t.Error("the fix deletes claims")
 	}
 
-	if strings.Contains(fix, "spec.replicas to 2") {
+	if strings.Contains(safeSteps, "spec.ordinals in the manifest cover all running pods") {
+		changed.(*appsv1.StatefulSet).Spec.Ordinals = nil
+	}
+	if strings.Contains(safeSteps, "spec.replicas to 2 in the manifest, or to the running number") {
 		changed.(*appsv1.StatefulSet).Spec.Replicas = new(int32(2))
 	}
 	settle(cluster.Create(changed))

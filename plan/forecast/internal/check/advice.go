@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,10 +22,7 @@ func holdsData(ref plan.Ref) bool {
 	return ref.Kind == "CustomResourceDefinition" || ref.Kind == "Namespace" || strings.HasPrefix(ref.Kind, "PersistentVolume")
 }
 
-const (
-	keepData    = "Keep the old value. Do not delete the object without a backup, because its data may be deleted too."
-	deleteFirst = "Keep the old value, or delete the object before you apply the change."
-)
+const keepData = "Keep the old value. Do not delete the object without a backup, because its data may be deleted too."
 
 // fixForImmutable says how to get past an immutable field.
 func fixForImmutable(step *release.Step) string {
@@ -37,17 +33,10 @@ func fixForImmutable(step *release.Step) string {
 	old, wasSet := step.Live.(*appsv1.StatefulSet)
 	next, isSet := desired.(*appsv1.StatefulSet)
 	if !wasSet || !isSet {
-		return deleteFirst + lossOf(cmp.Or(step.Live, desired))
+		obj := cmp.Or(step.Live, desired)
+		return keepOrDelete(retainFirst(obj), "the object") + lossOf(obj)
 	}
-	fix := deleteFirst + lossOf(old)
-	if canAdoptPods(next, old) {
-		fix = "Keep the old value, or delete the StatefulSet with --cascade=orphan before you apply the change. " +
-			"The new StatefulSet adopts the running pods."
-	}
-	if before, after := objects.Replicas(old), objects.Replicas(next); after < before {
-		fix += fmt.Sprintf(" Set spec.replicas to %d in the manifest, or the StatefulSet scales down to %d%s.", before, after,
-			onlyIf(canAdoptPods(next, old) && deletesWhenScaled(next), " and deletes the PVCs of the other pods"))
-	}
+	fix := replaceSet(next, old)
 	lost := uncovered(claimTemplateNames(old), claimTemplateNames(next))
 	if len(lost) > 0 {
 		fix += " The new pods lack the data of the volumeClaimTemplate " + words.Some(lost) + ", so make a backup."
@@ -56,6 +45,24 @@ func fixForImmutable(step *release.Step) string {
 		fix += " Existing PVCs keep their size and their StorageClass."
 	}
 	return fix
+}
+
+// replaceSet says how to replace a StatefulSet. Its pods stay if that is possible.
+func replaceSet(next, old *appsv1.StatefulSet) string {
+	safeSteps := keepReplicasFirst(next, old)
+	if canAdoptPods(next, old) {
+		return keepOrDelete(safeSteps, "the StatefulSet with --cascade=orphan") + " The new StatefulSet adopts the running pods."
+	}
+	return keepOrDelete(retainFirst(old)+safeSteps, "the object") + lossOf(old)
+}
+
+// keepOrDelete puts the safe steps before the deletion, because people act while they read.
+func keepOrDelete(safeSteps, what string) string {
+	deletion := "delete " + what + " before you apply the change."
+	if safeSteps == "" {
+		return "Keep the old value, or " + deletion
+	}
+	return "Keep the old value, or take these steps. " + safeSteps + "Then " + deletion
 }
 
 // canAdoptPods reports whether a StatefulSet can take over the pods of its predecessor. Pods that it
@@ -78,13 +85,7 @@ func claimTemplateNames(set *appsv1.StatefulSet) (names []string) {
 func lossOf(obj plan.Object) string {
 	const down = " That deletes all its pods, so the workload is down until the new pods are ready."
 	switch obj := obj.(type) {
-	case *appsv1.StatefulSet:
-		if deletesClaims(obj) {
-			return down + " First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, " +
-				"or the PVCs and their data are deleted too."
-		}
-		return down
-	case *appsv1.Deployment, *appsv1.ReplicaSet, *appsv1.DaemonSet:
+	case *appsv1.StatefulSet, *appsv1.Deployment, *appsv1.ReplicaSet, *appsv1.DaemonSet:
 		return down
 	case *batchv1.Job:
 		return " That deletes all its pods with their logs, and the Job runs again."

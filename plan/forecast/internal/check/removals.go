@@ -59,14 +59,10 @@ func checkRemovals(p *change) (found finding.List) {
 	return found
 }
 
-// checkRecreated finds a claim that the tool deletes in order to create it, or its StatefulSet, again.
+// checkRecreated finds a claim that the tool deletes in order to create it again.
 func checkRecreated(p *change) (found finding.List) {
 	const fix = "Update the PVC in place. Do not make it a hook, and do not force its replacement."
 	for _, step := range p.Recreated {
-		if set, isSet := step.Live.(*appsv1.StatefulSet); isSet && deletesClaims(set) {
-			found = append(found, p.checkRemovedSet(set).WithFix(step.Tool.Title+" creates the StatefulSet again. "+
-				"Set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in an earlier, separate change.")...)
-		}
 		claim, isClaim := step.Live.(*corev1.PersistentVolumeClaim)
 		if !isClaim {
 			continue

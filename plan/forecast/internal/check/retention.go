@@ -1,49 +1,130 @@
 package check
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
 )
 
+// This file has the checks and the advice for the persistentVolumeClaimRetentionPolicy.
+
+// checkRecreatedSets finds a StatefulSet that the tool deletes with its claims, in order to create
+// it again.
+func checkRecreatedSets(p *change) (found finding.List) {
+	for _, step := range p.Recreated {
+		set, isSet := step.Live.(*appsv1.StatefulSet)
+		if !isSet || !deletesClaims(set) {
+			continue
+		}
+		for _, f := range p.checkRemovedSet(set) {
+			f.Message = step.Tool.Title + " creates the StatefulSet again, so " + f.Message
+			f.Fix = strings.TrimSpace(retainFirst(set))
+			found = append(found, f)
+		}
+	}
+	return found
+}
+
 // checkScaledClaims finds the pods whose claims the change deletes through whenScaled.
 func checkScaledClaims(p *change) (found finding.List) {
 	for _, m := range p.Rollouts {
+		next, isSet := m.Desired.(*appsv1.StatefulSet)
+		if !isSet || !deletesWhenScaled(next) {
+			continue
+		}
+		replicas := objects.Replicas(next)
+		if scaler := p.AutoscalerOf(m.Ref); scaler != nil {
+			replicas = min(replicas, scaler.Most) // its minimum comes too late to save a claim
+		}
+		old, _ := m.Before().(*appsv1.StatefulSet)
 		var names []string
-		for _, pod := range m.Pods() {
-			if !m.Write.IsRecreated && losesClaims(m.Desired, pod.Name) && !losesClaims(m.Before(), pod.Name) {
+		for _, pod := range p.inheritedPods(m, next) {
+			isLostAnyway := old != nil && deletesWhenScaled(old) && isSurplus(pod, old, objects.Replicas(old))
+			if isSurplus(pod, next, replicas) && !isLostAnyway {
 				names = append(names, pod.Name)
 			}
 		}
 		if names != nil {
-			found.Add(finding.Warning, reasons.DataDeleted, m.Ref, "whenScaled is Delete, so the change deletes the PVCs of %s", words.Some(names))
+			found.Add(finding.Warning, reasons.DataDeleted, m.Ref,
+				"whenScaled is Delete, so the change deletes the PVCs of %s", words.Some(names))
 		}
 	}
-	return found.WithFix("To keep the data, keep these pods, or set persistentVolumeClaimRetentionPolicy.whenScaled to Retain.")
+	return found.WithFix("To keep the data, first set persistentVolumeClaimRetentionPolicy.whenScaled to Retain, " +
+		"in the cluster and in the manifest. Or do not scale down.")
 }
 
-// losesClaims reports whether a workload removes a pod as surplus, together with its claims.
-func losesClaims(workload plan.Object, pod string) bool {
-	set, isSet := workload.(*appsv1.StatefulSet)
-	if !isSet || !deletesWhenScaled(set) {
-		return false
+// inheritedPods returns the existing pods that a StatefulSet controls after the change.
+func (p *change) inheritedPods(m *apply.Rollout, next *appsv1.StatefulSet) []*corev1.Pod {
+	if m.Before() == nil {
+		isAdopted := func(pod *corev1.Pod) bool {
+			return objects.ControllerOf(pod) == "" && objects.Selects(next.Spec.Selector, pod.Labels)
+		}
+		return generic.Filter(objects.List[*corev1.Pod](p.Observed, m.Ref.Namespace), isAdopted)
 	}
-	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod, set.Name+"-"))
-	index := int32(ordinal) - generic.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start
-	return err == nil && (index < 0 || index >= objects.Replicas(set))
+	if m.Write.IsRecreated {
+		return nil // they are deleted with the old StatefulSet
+	}
+	return m.Pods()
 }
 
+// isSurplus reports whether a StatefulSet with so many replicas removes a pod.
+func isSurplus(pod *corev1.Pod, set *appsv1.StatefulSet, replicas int32) bool {
+	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod.Name, set.Name+"-"))
+	index := ordinal - firstOrdinal(set)
+	return err == nil && (index < 0 || index >= int(replicas))
+}
+
+func firstOrdinal(set *appsv1.StatefulSet) int {
+	return int(generic.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start)
+}
+
+// retainFirst begins a fix that deletes an object, if its claims would be deleted too. The object
+// may be nil.
+//
+// The manifest alone is not enough, because a tool that always forces the replacement deletes the
+// claims in that very change. The controller updates only the claims of pods that exist.
+func retainFirst(obj plan.Object) string {
+	if set, isSet := obj.(*appsv1.StatefulSet); !isSet || !deletesClaims(set) {
+		return ""
+	}
+	return "First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, with kubectl, " +
+		"and also in the manifest. Remove the StatefulSet from the ownerReferences of each PVC that still names it. " +
+		"Otherwise the PVCs and their data are deleted with the StatefulSet. "
+}
+
+// keepReplicasFirst begins a fix that replaces a StatefulSet, if the new one may remove pods. With
+// --base, more pods may run than the old StatefulSet shows.
+func keepReplicasFirst(next, old *appsv1.StatefulSet) (steps string) {
+	before, after := objects.Replicas(old), objects.Replicas(next)
+	risksClaims := canAdoptPods(next, old) && deletesWhenScaled(next)
+	if after < before {
+		steps = fmt.Sprintf("First set spec.replicas to %d in the manifest, or to the running number if that is higher. "+
+			"Otherwise the StatefulSet scales down to %d%s. ", before, after, onlyIf(risksClaims, " and deletes the PVCs of the other pods"))
+	}
+	coversAllPods := steps != "" && firstOrdinal(next) == firstOrdinal(old)
+	if risksClaims && !coversAllPods {
+		steps += "First make sure that spec.replicas and spec.ordinals in the manifest cover all running pods. " +
+			"With whenScaled: Delete, any other pod loses its PVCs. "
+	}
+	return steps
+}
+
+// deletesWhenScaled reports whether a surplus pod of a StatefulSet is deleted with its claims.
 func deletesWhenScaled(set *appsv1.StatefulSet) bool {
 	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
-	return len(set.Spec.VolumeClaimTemplates) > 0 && policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
+	return len(set.Spec.VolumeClaimTemplates) > 0 &&
+		policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
 
 // deletesClaims reports whether the claims of a StatefulSet are deleted together with it.
