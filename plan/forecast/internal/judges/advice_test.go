@@ -78,7 +78,7 @@ func (c repeatedChange) remedyFor(t *trial, fix string) (r remedy) {
 		case "Remove one of the two entries":
 			r.removes = c.single != ""
 		case "If both were deployed, or you need both, a client-side patch can lose them":
-		case "Then rename their container":
+		case "Then rename their container, so that the patch writes the whole container":
 			r.renames = needsWholeList && isInContainer
 		case "Outside a container, replace the object once (kubectl replace --save-config, helm upgrade --force)":
 			r.replaces = needsWholeList && !isInContainer
