@@ -6,9 +6,12 @@
 // refused, on which objects exist afterward, on which were created again, and on their content.
 // preview runs with --base, with a saved cluster, and against the server.
 //
-//	go test .                                        a few changes for each judge
-//	go test . -v -seed 7 -draws 300 -asks 50         more, and others
-//	go test . -v -seed 7 -draws 300 -run /helm4/12$  one of them
+// The first command draws a few changes for each judge. The second draws more and other changes,
+// and the third repeats one of them:
+//
+//	go test .
+//	go test . -v -seed 7 -draws 300 -asks 50
+//	go test . -v -seed 7 -draws 300 -run '/helm4/12$'
 //
 // recipes_test.go runs the workflows of examples/pull-requests with the real Helm and git. The
 // folder health runs examples/health-checks.
