@@ -4,7 +4,9 @@ kubernetes: The controller treats a pod web-01 as ordinal 1. So web-1 is never c
 ours: Only web-1 has ordinal 1. The planner ignores web-01.
 why: Each ordinal must have exactly one pod name.
 explains:
-  '- .*|[+] (?:(?:create|delete) Pod |create PersistentVolumeClaim |delete ControllerRevision |Pod \S+ metadata.ownerReferences|StatefulSet \S+ status|event ).*': ['Pod \S+-0\d+ .*']
+  '- .*|[+] (?:(?:create|delete) Pod |create PersistentVolumeClaim |Pod \S+ metadata.ownerReferences|StatefulSet \S+ status|event ).*': ['Pod \S+-0\d+ .*']
+  # An ignored pod does not keep its revision in the history.
+  '[+] delete ControllerRevision (\S+)': ['Pod \S+-0\d+ metadata.labels.controller-revision-hash: ${1}']
 difference: |
   + StatefulSet web status.availableReplicas: 1
   - StatefulSet web status.availableReplicas: 2
