@@ -1,13 +1,16 @@
 # The deviations that no single snapshot shows. The type row in deviations.go has the fields.
 
-- kind: Deployment, StatefulSet, DaemonSet
-  title: A write is refused while a broken template is rolled out
+- kind: ReplicaSet, Deployment, StatefulSet, DaemonSet
+  title: A write is refused during a rollout or a scale-down
   kubernetes: ends the sync, which can hold the rollout back and leave more old pods available
   ours: >-
-    The other writes continue. At least as many pods stay available as Kubernetes leaves without the
-    refusal.
+    The other writes continue, so a broken template is still rolled out. With any template, a
+    ReplicaSet, a DaemonSet, or a StatefulSet with Parallel or Recreate still deletes its other old
+    or surplus pods. No fewer pods are available than at the lowest point of Kubernetes without the
+    refusal. But that shortage can last: a StatefulSet with Recreate starts no new pod while one old
+    pod cannot be deleted.
   ourRisk: too few pods run
-  advice: Do not rely on a refusal to stop a rollout. Roll back.
+  advice: Do not rely on a refusal to stop a rollout or a scale-down. Remove its cause, or roll back.
 
 - kind: StatefulSet, DaemonSet
   title: An update cannot delete a pod

@@ -72,7 +72,7 @@ func (t trial) compare(at plantest.Snapshot, desired int32, refusal passingRefus
 	}
 	// A listed deviation: an error ends a sync of Kubernetes, and so can hold back a broken rollout.
 	undisturbed := t.settle(at, passingRefusal{}, func(c *cluster) error { return c.sync(t.kind.start, 0) })
-	if available(ours) >= available(undisturbed) {
+	if hasBrokenTemplate(at.Workload) && available(ours) >= available(undisturbed) {
 		return available(ours)
 	}
 	t.Fatalf("%d pods are available, and %d under Kubernetes, after %+v\nKubernetes:%s\nours:%s\n%s",
