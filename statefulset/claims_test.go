@@ -283,6 +283,7 @@ func TestClaimsStayWhileScaleDownWaits(t *testing.T) {
 // While a scale-down waits, Recreate gives claims only to the old pods that it deletes anyway.
 func TestClaimsWhileScaleDownOfRecreateWaits(t *testing.T) {
 	options := []func(*appsv1.StatefulSet){recreate, claims("data"), retention(retain, remove)}
+	inParallel := append([]func(*appsv1.StatefulSet){parallel}, options...)
 	mixed := updated(1, options...)
 	for _, tt := range []struct {
 		name string
@@ -295,6 +296,10 @@ func TestClaimsWhileScaleDownOfRecreateWaits(t *testing.T) {
 		{"the new template has no revision yet", web(1, options...).image("app:2").pod(0, unready).pod(1), ""},
 		{"the surplus pod is updated", mixed.pod(0, unready).pod(1, mixed.runs("app:2")), ""},
 		{"the surplus pod is old", updated(1, options...).pod(0, unready).pod(1), "Pod web-1"},
+		{"Parallel, and the new template has no revision yet", web(1, inParallel...).image("app:2").pod(1), ""},
+		{"Parallel, and the surplus pod is updated", updated(1, inParallel...).pod(0, deleting).pod(1, mixed.runs("app:2")), ""},
+		{"Parallel, and the surplus pod is old", updated(1, inParallel...).pod(0).pod(1), "Pod web-1"},
+		{"all pods are ready, and the new template has no revision yet", web(1, options...).image("app:2").pod(0).pod(1), ""},
 		{"the wait is over", web(1, options...).pod(0).pod(1).pod(2), "Pod web-1"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
