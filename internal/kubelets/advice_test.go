@@ -22,7 +22,7 @@ func TestAdvice(t *testing.T) {
 		t.Skip("it needs -workloads")
 	}
 	c := cluster.Start(t, "--unhealthy-zone-threshold=1")
-	cluster.Run(t, exec.Command("go", "-C", *checkout, "build", "-o", c.Path("bin/kubeplan"), "./cmd/kubectl-kubeplan"))
+	cluster.Run(t, exec.Command("go", "-C", *checkout, "build", "-buildvcs=false", "-o", c.Path("bin/kubeplan"), "./cmd/kubectl-kubeplan"))
 	c.AddNodes(t, 1)
 	tests := map[string]func(*testing.T){}
 	for name, play := range adviceScenes {

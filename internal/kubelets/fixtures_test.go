@@ -18,7 +18,8 @@ var checkout = flag.String("checkout", "../..", "the checkout whose kubeplan-con
 // buildControllers compiles kubeplan-controllers into the folder bin of the cluster.
 func buildControllers(t *testing.T, c *cluster.Cluster) (program string) {
 	program = c.Path("bin/kubeplan-controllers")
-	cluster.Run(t, exec.Command("go", "-C", *checkout+"/plan/controllers", "build", "-o", program, "./cmd/kubeplan-controllers"))
+	cluster.Run(t, exec.Command("go", "-C", *checkout+"/plan/controllers",
+		"build", "-buildvcs=false", "-o", program, "./cmd/kubeplan-controllers"))
 	return program
 }
 

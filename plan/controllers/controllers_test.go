@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 var programPath string
 
 var buildOnce = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "build", "-o", programPath, "./cmd/kubeplan-controllers").CombinedOutput()
+	return exec.Command("go", "build", "-buildvcs=false", "-o", programPath, "./cmd/kubeplan-controllers").CombinedOutput()
 })
 
 // buildProgram returns the path of kubeplan-controllers.

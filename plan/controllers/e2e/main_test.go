@@ -39,7 +39,8 @@ func TestMain(m *testing.M) {
 // builtTool builds the tool once for all tests.
 var builtTool = sync.OnceValues(func() (string, error) {
 	tool := filepath.Join(toolFolder, "kubeplan")
-	output, err := exec.Command("go", "build", "-o", tool, "github.com/kubeplan/kubeplan/examples/kubeplan").CombinedOutput()
+	build := exec.Command("go", "build", "-buildvcs=false", "-o", tool, "github.com/kubeplan/kubeplan/examples/kubeplan")
+	output, err := build.CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("%w\n%s", err, output)
 	}
