@@ -54,8 +54,9 @@ func refusalOf(err error) *metav1.Status {
 // A plain host passes Memory and Undone to the next plan. Here a quota refuses the Job once. With
 // Memory alone, the run would count as started, and would never get a Job.
 //
-// A CronJob needs only the failures of the last plan. The other planners need their refusals for
-// longer, as [plan.Undone] describes. Package plan/host does that for you.
+// A CronJob needs only the failures of the last plan, and only the final refusals. The other
+// planners need all that [plan.Undone] describes. Package plan/host does that. It also backs off,
+// records events, and finds out what has become of a write without an answer.
 func Example_host() {
 	backup := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backup"}}
 	backup.CreationTimestamp = metav1.Date(2026, 1, 2, 9, 30, 0, 0, time.UTC)

@@ -31,7 +31,7 @@
   advice: Do not let the wrapper wait for an action that comes in a later plan.
 
 - kind: Deployment
-  title: The template changes between each two plans, and maxSurge is 0 or used up
+  title: The template changes after every plan, and maxSurge is 0 or used up
   kubernetes: creates the new ReplicaSet and scales down old ones in one sync, so the rollout goes on
   ours: Each plan only creates an empty ReplicaSet, so no new pod starts.
   ourRisk: the workload is stuck
