@@ -53,17 +53,20 @@ func replaceSet(next, old *appsv1.StatefulSet) string {
 	if canAdoptPods(next, old) {
 		return keepOrDelete(safeSteps, "the StatefulSet with --cascade=orphan") + " The new StatefulSet adopts the running pods."
 	}
-	return keepOrDelete(retainFirst(old)+safeSteps, "the object") + lossOf(old)
+	return keepOrDelete(append(retainFirst(old), safeSteps...), "the object") + lossOf(old)
 }
 
 // keepOrDelete puts the safe steps before the deletion, because people act while they read.
-func keepOrDelete(safeSteps, what string) string {
+func keepOrDelete(safeSteps []string, what string) string {
 	deletion := "delete " + what + " before you apply the change."
-	if safeSteps == "" {
+	if len(safeSteps) == 0 {
 		return "Keep the old value, or " + deletion
 	}
-	return "Keep the old value, or take these steps. " + safeSteps + "Then " + deletion
+	return "Keep the old value, or take these steps. " + inOrder(append(safeSteps, "Then "+deletion))
 }
+
+// inOrder joins the steps of a fix.
+func inOrder(steps []string) string { return strings.Join(steps, " ") }
 
 // canAdoptPods reports whether a StatefulSet can take over the pods of its predecessor. Pods that it
 // does not select would keep the names that it needs. Kubernetes can give an existing pod neither

@@ -2,8 +2,6 @@ package check
 
 import (
 	"fmt"
-	"strconv"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -29,7 +27,7 @@ func checkRecreatedSets(p *change) (found finding.List) {
 		}
 		for _, f := range p.checkRemovedSet(set) {
 			f.Message = step.Tool.Title + " creates the StatefulSet again, so " + f.Message
-			f.Fix = strings.TrimSpace(retainFirst(set))
+			f.Fix = inOrder(retainFirst(set))
 			found = append(found, f)
 		}
 	}
@@ -40,18 +38,18 @@ func checkRecreatedSets(p *change) (found finding.List) {
 func checkScaledClaims(p *change) (found finding.List) {
 	for _, m := range p.Rollouts {
 		next, isSet := m.Desired.(*appsv1.StatefulSet)
-		if !isSet || !deletesWhenScaled(next) {
+		if !isSet || !objects.DeletesWhenScaled(next) {
 			continue
 		}
-		replicas := objects.Replicas(next)
 		if scaler := p.AutoscalerOf(m.Ref); scaler != nil {
-			replicas = min(replicas, scaler.Most) // its minimum comes too late to save a claim
+			next = next.DeepCopy()
+			next.Spec.Replicas = new(min(objects.Replicas(next), scaler.Most)) // its minimum comes too late to save a claim
 		}
 		old, _ := m.Before().(*appsv1.StatefulSet)
 		var names []string
 		for _, pod := range p.inheritedPods(m, next) {
-			isLostAnyway := old != nil && deletesWhenScaled(old) && isSurplus(pod, old, objects.Replicas(old))
-			if isSurplus(pod, next, replicas) && !isLostAnyway {
+			isLostAnyway := old != nil && objects.IsScaledAwayWithClaims(old, pod.Name)
+			if objects.IsScaledAwayWithClaims(next, pod.Name) && !isLostAnyway {
 				names = append(names, pod.Name)
 			}
 		}
@@ -78,53 +76,35 @@ func (p *change) inheritedPods(m *apply.Rollout, next *appsv1.StatefulSet) []*co
 	return m.Pods()
 }
 
-// isSurplus reports whether a StatefulSet with so many replicas removes a pod.
-func isSurplus(pod *corev1.Pod, set *appsv1.StatefulSet, replicas int32) bool {
-	ordinal, err := strconv.Atoi(strings.TrimPrefix(pod.Name, set.Name+"-"))
-	index := ordinal - firstOrdinal(set)
-	return err == nil && (index < 0 || index >= int(replicas))
-}
-
-func firstOrdinal(set *appsv1.StatefulSet) int {
-	return int(generic.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start)
-}
-
-// retainFirst begins a fix that deletes an object, if its claims would be deleted too. The object
+// retainFirst returns the steps that keep the claims of an object that is to be deleted. The object
 // may be nil.
 //
 // The manifest alone is not enough, because a tool that always forces the replacement deletes the
 // claims in that very change. The controller updates only the claims of pods that exist.
-func retainFirst(obj plan.Object) string {
+func retainFirst(obj plan.Object) []string {
 	if set, isSet := obj.(*appsv1.StatefulSet); !isSet || !deletesClaims(set) {
-		return ""
+		return nil
 	}
-	return "First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, with kubectl, " +
+	return []string{"First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, with kubectl, " +
 		"and also in the manifest. Remove the StatefulSet from the ownerReferences of each PVC that still names it. " +
-		"Otherwise the PVCs and their data are deleted with the StatefulSet. "
+		"Otherwise the PVCs and their data are deleted with the StatefulSet."}
 }
 
-// keepReplicasFirst begins a fix that replaces a StatefulSet, if the new one may remove pods. With
-// --base, more pods may run than the old StatefulSet shows.
-func keepReplicasFirst(next, old *appsv1.StatefulSet) (steps string) {
+// keepReplicasFirst returns the steps that keep a new StatefulSet from removing pods. With --base,
+// more pods may run than the old StatefulSet shows.
+func keepReplicasFirst(next, old *appsv1.StatefulSet) (steps []string) {
 	before, after := objects.Replicas(old), objects.Replicas(next)
-	risksClaims := canAdoptPods(next, old) && deletesWhenScaled(next)
+	risksClaims := canAdoptPods(next, old) && objects.DeletesWhenScaled(next)
 	if after < before {
-		steps = fmt.Sprintf("First set spec.replicas to %d in the manifest, or to the running number if that is higher. "+
-			"Otherwise the StatefulSet scales down to %d%s. ", before, after, onlyIf(risksClaims, " and deletes the PVCs of the other pods"))
+		steps = append(steps, fmt.Sprintf("First set spec.replicas to %d in the manifest, or to the running number if that is higher. "+
+			"Otherwise the StatefulSet scales down to %d%s.", before, after, onlyIf(risksClaims, " and deletes the PVCs of the other pods")))
 	}
-	coversAllPods := steps != "" && firstOrdinal(next) == firstOrdinal(old)
+	coversAllPods := after < before && objects.FirstOrdinal(next) == objects.FirstOrdinal(old)
 	if risksClaims && !coversAllPods {
-		steps += "First make sure that spec.replicas and spec.ordinals in the manifest cover all running pods. " +
-			"With whenScaled: Delete, any other pod loses its PVCs. "
+		steps = append(steps, "First make sure that spec.replicas and spec.ordinals in the manifest cover all running pods. "+
+			"With whenScaled: Delete, any other pod loses its PVCs.")
 	}
 	return steps
-}
-
-// deletesWhenScaled reports whether a surplus pod of a StatefulSet is deleted with its claims.
-func deletesWhenScaled(set *appsv1.StatefulSet) bool {
-	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
-	return len(set.Spec.VolumeClaimTemplates) > 0 &&
-		policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
 
 // deletesClaims reports whether the claims of a StatefulSet are deleted together with it.

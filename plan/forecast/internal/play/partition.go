@@ -26,7 +26,7 @@ func (s *scene) notePartition(m *member) {
 	existing := generic.GroupBy(m.Pods(), (*corev1.Pod).GetName)
 	var downBelow, downAbove, outdated int
 	for i := range replicas {
-		pod := existing[fmt.Sprint(set.Name, "-", i+int(generic.Deref(set.Spec.Ordinals, appsv1.StatefulSetOrdinals{}).Start))]
+		pod := existing[fmt.Sprint(set.Name, "-", i+objects.FirstOrdinal(set))]
 		isDown := pod == nil || pod[0].DeletionTimestamp != nil || !pods.IsAvailable(pod[0], set.Spec.MinReadySeconds, s.Start)
 		switch {
 		case isDown && i < partition:

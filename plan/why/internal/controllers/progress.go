@@ -79,7 +79,7 @@ func statefulSetProgress(cluster *subject.Cluster, sts *appsv1.StatefulSet, wait
 		return words.Sentences("pod "+wait.Object.Name+" is ready", afterMinReady(sts))
 	}
 	all, desired := cluster.PodsOf(sts), int(objects.Replicas(sts))
-	staying := generic.Filter(all, func(pod *corev1.Pod) bool { return subject.IsInRange(sts, pod.Name) })
+	staying := generic.Filter(all, func(pod *corev1.Pod) bool { return objects.IsInRange(sts, pod.Name) })
 	ready := len(generic.Filter(staying, pods.IsReady))
 	if surplus := len(all) - len(staying); ready == desired && surplus > 0 {
 		return "the StatefulSet still has to remove " + text.Count(surplus, "pod")

@@ -29,7 +29,7 @@ func (s steering) explainOwnedClaim(wait plan.Wait) *finding.Finding {
 	}
 	for _, member := range s.members {
 		sts, isStatefulSet := member.(*appsv1.StatefulSet)
-		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID || !subject.IsInRange(sts, pod.Name) {
+		if !isStatefulSet || objects.ControllerOf(pod) != sts.UID || !objects.IsInRange(sts, pod.Name) {
 			continue // a surplus pod is meant to own its claims
 		}
 		if claim, _ := pods.OwnedClaim(pod, sts, find); claim != nil {

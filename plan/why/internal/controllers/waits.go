@@ -160,7 +160,7 @@ func whyDelete(workload plan.Object, pod *corev1.Pod) (request string, facts []s
 		return request + " so that the StatefulSet can create a pod with this name", []string{
 			"the existing pod does not belong to the StatefulSet",
 		}
-	case isStatefulSet && !subject.IsInRange(sts, pod.Name):
+	case isStatefulSet && !objects.IsInRange(sts, pod.Name):
 		return request + " so that the scale-down can continue", []string{
 			"the StatefulSet waits, because this pod and at least one other pod are not available",
 		}

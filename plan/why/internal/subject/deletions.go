@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -66,8 +67,8 @@ func (p Pod) TerminatingClaimWarnings() (warnings []string) {
 // ownedClaimWarnings is about the claims that the garbage collector deletes after the pod. A pod
 // can still own its claims after a canceled scale-down.
 func (p Pod) ownedClaimWarnings() []string {
-	if sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet); isStatefulSet && deletesWhenScaled(sts) {
-		if !IsInRange(sts, p.Name) {
+	if sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet); isStatefulSet && objects.DeletesWhenScaled(sts) {
+		if !objects.IsInRange(sts, p.Name) {
 			return nil // a surplus pod is meant to own its claims
 		}
 		if _, isKnown := pods.OwnedClaim(p.Pod, sts, p.Claim); !isKnown {
@@ -101,9 +102,4 @@ func (p Pod) claimsWithData() (claims []*corev1.PersistentVolumeClaim) {
 		}
 	}
 	return claims
-}
-
-func deletesWhenScaled(sts *appsv1.StatefulSet) bool {
-	policy := sts.Spec.PersistentVolumeClaimRetentionPolicy
-	return policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
