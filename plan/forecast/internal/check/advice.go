@@ -12,6 +12,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
 // A fix that deletes an object has to work, and has to name what is lost. TestAdviceIsTrue carries
@@ -25,7 +26,7 @@ func holdsData(ref plan.Ref) bool {
 const keepData = "Keep the old value. Do not delete the object without a backup, because its data may be deleted too."
 
 // fixForImmutable says how to get past an immutable field.
-func fixForImmutable(step *release.Step) string {
+func fixForImmutable(observed *snapshot.Cluster, step *release.Step) string {
 	if holdsData(step.Ref) {
 		return keepData
 	}
@@ -34,9 +35,9 @@ func fixForImmutable(step *release.Step) string {
 	next, isSet := desired.(*appsv1.StatefulSet)
 	if !wasSet || !isSet {
 		obj := cmp.Or(step.Live, desired)
-		return keepOrDelete(retainFirst(obj), "the object") + lossOf(obj)
+		return keepOrDelete(retainFirst(observed, obj), "the object") + lossOf(obj)
 	}
-	fix := replaceSet(next, old)
+	fix := replaceSet(observed, next, old)
 	lost := uncovered(claimTemplateNames(old), claimTemplateNames(next))
 	if len(lost) > 0 {
 		fix += " The new pods lack the data of the volumeClaimTemplate " + words.Some(lost) + ", so make a backup."
@@ -48,12 +49,12 @@ func fixForImmutable(step *release.Step) string {
 }
 
 // replaceSet says how to replace a StatefulSet. Its pods stay if that is possible.
-func replaceSet(next, old *appsv1.StatefulSet) string {
+func replaceSet(observed *snapshot.Cluster, next, old *appsv1.StatefulSet) string {
 	safeSteps := keepReplicasFirst(next, old)
 	if canAdoptPods(next, old) {
 		return keepOrDelete(safeSteps, "the StatefulSet with --cascade=orphan") + " The new StatefulSet adopts the running pods."
 	}
-	return keepOrDelete(append(retainFirst(old), safeSteps...), "the object") + lossOf(old)
+	return keepOrDelete(append(retainFirst(observed, old), safeSteps...), "the object") + lossOf(old)
 }
 
 // keepOrDelete puts the safe steps before the deletion, because people act while they read.
@@ -65,8 +66,11 @@ func keepOrDelete(safeSteps []string, what string) string {
 	return "Keep the old value, or take these steps. " + inOrder(append(safeSteps, "Then "+deletion))
 }
 
-// inOrder joins the steps of a fix.
-func inOrder(steps []string) string { return strings.Join(steps, " ") }
+// inOrder joins one or more steps, of which the first keeps data. Each begins with a verb.
+func inOrder(steps []string) string {
+	all := strings.Join(steps, " ")
+	return "First " + strings.ToLower(all[:1]) + all[1:]
+}
 
 // canAdoptPods reports whether a StatefulSet can take over the pods of its predecessor. Pods that it
 // does not select would keep the names that it needs. Kubernetes can give an existing pod neither

@@ -74,7 +74,7 @@ func firstRefusal(r *apply.Request, step *release.Step) *finding.Finding {
 		return refusal
 	}
 	if err := invalidity(step.Merged, step); err != nil {
-		return refusalIn(refuse(step, reasonOfRefusal(step, err.Error()), err.Error()))
+		return refusalIn(refuse(r.Observed, step, reasonOfRefusal(step, err.Error()), err.Error()))
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ func removedAPI(p *apply.Request, step *release.Step) finding.List {
 	// Without the last release, a workload in the successor shows that the cluster has moved on.
 	isKnown := p.Previous != nil || world.IsWorkload(step.Ref)
 	if isKnown && !slices.ContainsFunc(p.Previous, hasVersion) && (step.Live == nil || !hasVersion(step.Live)) {
-		return refuse(step, reasons.APIVersionRemoved, message)
+		return refuse(p.Observed, step, reasons.APIVersionRemoved, message)
 	}
 	return warn(step, reasons.APIVersionRemoved, message)
 }
@@ -75,7 +75,7 @@ func unknownFields(p *apply.Request, step *release.Step) (found finding.List) {
 		message += ". A field that the API server does not know has no effect, and a server-side apply would refuse it"
 		return append(found, warn(step, reasons.UnknownField, message)...)
 	}
-	return append(found, refuse(step, reasons.UnknownField, message)...)
+	return append(found, refuse(p.Observed, step, reasons.UnknownField, message)...)
 }
 
 func dropsUnknownFields(step *release.Step) bool {
@@ -83,7 +83,7 @@ func dropsUnknownFields(step *release.Step) bool {
 }
 
 // conflicts finds what managedFields show of the conflicts of a server-side apply.
-func conflicts(_ *apply.Request, step *release.Step) finding.List {
+func conflicts(r *apply.Request, step *release.Step) finding.List {
 	var owned []string
 	for _, conflict := range step.Conflicts() {
 		owned = append(owned, fmt.Sprintf("%s (owned by %s)", strings.TrimPrefix(conflict.Path, "."), conflict.Manager))
@@ -91,12 +91,12 @@ func conflicts(_ *apply.Request, step *release.Step) finding.List {
 	if len(owned) == 0 {
 		return nil
 	}
-	return refuse(step, reasons.FieldConflict,
+	return refuse(r.Observed, step, reasons.FieldConflict,
 		"a server-side apply may not change the fields of other managers: "+words.Some(owned))
 }
 
 // invalidBeforeTakeover finds a manifest that does not go with the fields of the last manager.
-func invalidBeforeTakeover(_ *apply.Request, step *release.Step) finding.List {
+func invalidBeforeTakeover(r *apply.Request, step *release.Step) finding.List {
 	if !step.TakesOver() || step.IsForced {
 		return nil
 	}
@@ -104,7 +104,7 @@ func invalidBeforeTakeover(_ *apply.Request, step *release.Step) finding.List {
 	if err == nil || invalidity(step.Merged, step) != nil { // the simulation reports the latter
 		return nil
 	}
-	return refuse(step, reasonOfRefusal(step, err.Error()), err.Error()).WithFix(
+	return refuse(r.Observed, step, reasonOfRefusal(step, err.Error()), err.Error()).WithFix(
 		"The fields of the last field manager stay until the first server-side apply has succeeded. " +
 			"Apply the old manifest first.")
 }
@@ -117,7 +117,7 @@ func tooLong(p *apply.Request, step *release.Step) finding.List {
 	}
 	const message = "the manifest is too large for the last-applied-configuration annotation (limit: 256 KiB), so a client-side apply fails"
 	if p.Release.Tool.Family == release.Kubectl {
-		return refuse(step, reasons.ManifestTooLarge, message)
+		return refuse(p.Observed, step, reasons.ManifestTooLarge, message)
 	}
 	return warn(step, reasons.ManifestTooLarge, message)
 }
@@ -137,7 +137,7 @@ var immutable = map[string][]string{
 }
 
 // changedImmutable compares an object with its old version.
-func changedImmutable(_ *apply.Request, step *release.Step) (found finding.List) {
+func changedImmutable(r *apply.Request, step *release.Step) (found finding.List) {
 	old := step.Previous
 	if !kinds.IsBuiltIn(step.Ref) || immutable[step.Ref.Kind] == nil || step.IsRecreated {
 		return nil
@@ -162,7 +162,7 @@ func changedImmutable(_ *apply.Request, step *release.Step) (found finding.List)
 	switch {
 	case changed == nil:
 	case !step.IsForced:
-		return refuse(step, reasons.FieldImmutable, strings.Join(changed, "; "))
+		return refuse(r.Observed, step, reasons.FieldImmutable, strings.Join(changed, "; "))
 	case step.Ref.Kind == "CustomResourceDefinition":
 		found.Add(finding.Warning, reasons.DataDeleted, step.Ref,
 			"%s. So %s deletes the CustomResourceDefinition and all its custom resources",
@@ -229,7 +229,7 @@ func duplicateKeys(r *apply.Request, step *release.Step) finding.List {
 	isSurelyOnServer := !r.IsBase && step.Tool.Family != release.Helm
 	switch {
 	case step.Manager != "" && (len(found) > 0 || isSurelyOnServer):
-		return refuse(step, reasons.DuplicateKey, words.Some(all))
+		return refuse(r.Observed, step, reasons.DuplicateKey, words.Some(all))
 	case step.Manager != "": // so the last release was applied in another way
 		return warn(step, reasons.DuplicateKey, words.Some(all)+", as in the last release. A server-side apply refuses that")
 	case len(found) == 0, step.Previous == nil: // without the last release, the live object may have them too

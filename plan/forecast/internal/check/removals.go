@@ -83,9 +83,7 @@ func checkRecreated(p *change) (found finding.List) {
 }
 
 func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
-	if len(set.Spec.VolumeClaimTemplates) == 0 {
-		return found
-	}
+	owned := ownedClaims(p.Observed, set)
 	running := text.Count(len(slices.DeleteFunc(objects.OfType[*corev1.Pod](p.Observed.Below(set)), pods.IsFinished)), "pod")
 	successor := ""
 	for _, m := range p.Rollouts {
@@ -93,10 +91,14 @@ func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
 			successor = ". The new StatefulSet " + m.Ref.Name + " starts with empty volumes"
 		}
 	}
-	if deletesClaims(set) {
+	switch {
+	case deletesClaims(set):
 		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
 			"the change deletes the StatefulSet, its %s and its PersistentVolumeClaims%s", running, successor)
-	} else {
+	case len(owned) > 0:
+		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
+			"the change deletes the StatefulSet, its %s and the PVCs that they still own: %s%s", running, words.Some(owned), successor)
+	case len(set.Spec.VolumeClaimTemplates) > 0:
 		found.Add(finding.Warning, reasons.DataLeftBehind, plan.RefTo(set),
 			"the change deletes the StatefulSet and its %s. The data stays in PersistentVolumeClaims that no pod uses%s", running, successor)
 	}

@@ -2,17 +2,24 @@ package check
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
 // This file has the checks and the advice for the persistentVolumeClaimRetentionPolicy.
@@ -22,12 +29,16 @@ import (
 func checkRecreatedSets(p *change) (found finding.List) {
 	for _, step := range p.Recreated {
 		set, isSet := step.Live.(*appsv1.StatefulSet)
-		if !isSet || !deletesClaims(set) {
+		if !isSet {
+			continue
+		}
+		safeSteps := retainFirst(p.Observed, set)
+		if len(safeSteps) == 0 {
 			continue
 		}
 		for _, f := range p.checkRemovedSet(set) {
 			f.Message = step.Tool.Title + " creates the StatefulSet again, so " + f.Message
-			f.Fix = inOrder(retainFirst(set))
+			f.Fix = inOrder(safeSteps)
 			found = append(found, f)
 		}
 	}
@@ -81,13 +92,53 @@ func (p *change) inheritedPods(m *apply.Rollout, next *appsv1.StatefulSet) []*co
 //
 // The manifest alone is not enough, because a tool that always forces the replacement deletes the
 // claims in that very change. The controller updates only the claims of pods that exist.
-func retainFirst(obj plan.Object) []string {
-	if set, isSet := obj.(*appsv1.StatefulSet); !isSet || !deletesClaims(set) {
+func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
+	set, isSet := obj.(*appsv1.StatefulSet)
+	if !isSet {
 		return nil
 	}
-	return []string{"First set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in the cluster, with kubectl, " +
-		"and also in the manifest. Remove the StatefulSet from the ownerReferences of each PVC that still names it. " +
-		"Otherwise the PVCs and their data are deleted with the StatefulSet."}
+	owned := ownedClaims(observed, set)
+	if !deletesClaims(set) && len(owned) == 0 {
+		return nil
+	}
+	var fields []string
+	if deletesClaims(set) {
+		fields = append(fields, "whenDeleted")
+	}
+	isScaledAway := func(pod *corev1.Pod) bool { return objects.IsScaledAwayWithClaims(set, pod.Name) }
+	if slices.ContainsFunc(objects.OfType[*corev1.Pod](observed.Below(set)), isScaledAway) {
+		fields = append(fields, "whenScaled") // or the controller makes that pod the owner again
+	}
+	if len(fields) > 0 {
+		steps = append(steps, "Set persistentVolumeClaimRetentionPolicy."+strings.Join(fields, " and ")+
+			" to Retain in the cluster, with kubectl, and also in the manifest.")
+	}
+	return append(steps, "Remove the StatefulSet and its pods from the ownerReferences of each PVC that still names them"+
+		onlyIf(len(owned) > 0, " (check "+words.Some(owned)+")")+". Otherwise the PVCs and their data are deleted with the StatefulSet.")
+}
+
+// ownedClaims names the claims that have no owner but a StatefulSet and its pods. The garbage
+// collector deletes them with the StatefulSet, whatever the policy says now. Ephemeral volumes are
+// left out, because they are meant to be deleted with their pods.
+func ownedClaims(observed *snapshot.Cluster, set *appsv1.StatefulSet) (names []string) {
+	isDeleted, isEphemeral := map[types.UID]bool{owners.IDOf(set): true}, map[string]bool{}
+	for _, pod := range objects.OfType[*corev1.Pod](observed.Below(set)) {
+		isDeleted[owners.IDOf(pod)] = true
+		for _, volume := range pod.Spec.Volumes {
+			if volume.Ephemeral != nil {
+				isEphemeral[pods.ClaimName(pod, volume)] = true
+			}
+		}
+	}
+	stays := func(owner metav1.OwnerReference) bool { return !isDeleted[owners.ID(owner.UID, owner.Name)] }
+	for _, claim := range objects.List[*corev1.PersistentVolumeClaim](observed, set.Namespace) {
+		losesAllOwners := len(claim.OwnerReferences) > 0 && !slices.ContainsFunc(claim.OwnerReferences, stays)
+		if losesAllOwners && !isEphemeral[claim.Name] {
+			names = append(names, claim.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // keepReplicasFirst returns the steps that keep a new StatefulSet from removing pods. With --base,
@@ -96,19 +147,20 @@ func keepReplicasFirst(next, old *appsv1.StatefulSet) (steps []string) {
 	before, after := objects.Replicas(old), objects.Replicas(next)
 	risksClaims := canAdoptPods(next, old) && objects.DeletesWhenScaled(next)
 	if after < before {
-		steps = append(steps, fmt.Sprintf("First set spec.replicas to %d in the manifest, or to the running number if that is higher. "+
+		steps = append(steps, fmt.Sprintf("Set spec.replicas to %d in the manifest, or to the running number if that is higher. "+
 			"Otherwise the StatefulSet scales down to %d%s.", before, after, onlyIf(risksClaims, " and deletes the PVCs of the other pods")))
 	}
 	coversAllPods := after < before && objects.FirstOrdinal(next) == objects.FirstOrdinal(old)
 	if risksClaims && !coversAllPods {
-		steps = append(steps, "First make sure that spec.replicas and spec.ordinals in the manifest cover all running pods. "+
+		steps = append(steps, "Make sure that spec.replicas and spec.ordinals in the manifest cover all running pods. "+
 			"With whenScaled: Delete, any other pod loses its PVCs.")
 	}
 	return steps
 }
 
-// deletesClaims reports whether the claims of a StatefulSet are deleted together with it.
+// deletesClaims reports whether the policy of a StatefulSet deletes its claims together with it.
 func deletesClaims(set *appsv1.StatefulSet) bool {
 	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
-	return policy != nil && policy.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
+	return len(set.Spec.VolumeClaimTemplates) > 0 &&
+		policy != nil && policy.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
