@@ -51,6 +51,22 @@ func newClaimOwner() claimOwner {
 	return claimOwner{sts: sts, pod: pod, claim: mountOwnedClaim(pod, "data")}
 }
 
+func (o claimOwner) omitVolumes() {
+	o.pod.Spec.Volumes, o.claim.Spec.VolumeName, o.claim.Status.Phase = nil, "", ""
+}
+
+// breakImage gives the pod a cause that only another template cures.
+func (o claimOwner) breakImage() {
+	state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "InvalidImageName"}}
+	o.pod.Spec.Containers = []corev1.Container{{Name: "db", Image: "DB"}}
+	o.sts.Spec.Template.Spec.Containers = o.pod.Spec.Containers
+	o.pod.Status = corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: "db", State: state}}}
+}
+
+func (o claimOwner) explain(more ...plan.Object) Answer {
+	return Explain(snapshot.New(noon().Add(time.Hour), append(more, o.sts, o.pod, o.claim)...), plan.RefTo(o.pod))
+}
+
 // The advice to delete a pod names the safe step if a claim would be deleted too.
 func TestAdviceToDeleteOwnerOfClaim(t *testing.T) {
 	const disown = "First remove pod db-0 from the ownerReferences of its PVCs, because deleting the pod also deletes PVC data-db-0"
@@ -62,7 +78,6 @@ func TestAdviceToDeleteOwnerOfClaim(t *testing.T) {
 		"the owner":                 {edit: func(claimOwner) {}, warning: disown},
 		"an earlier pod":            {edit: func(o claimOwner) { o.claim.OwnerReferences[0].UID = "gone" }},
 		"a surplus pod":             {edit: func(o claimOwner) { o.sts.Spec.Replicas = new(int32(0)) }},
-		"a claim without a volume":  {edit: func(o claimOwner) { o.claim.Spec.VolumeName = "" }},
 		"an orphan":                 {edit: func(o claimOwner) { o.pod.OwnerReferences = nil }, warning: disown},
 		"the input lacks the claim": {edit: func(o claimOwner) { o.claim.Name = "another" }, warning: "First check that no PVC"},
 		"a surplus pod after a change to Retain": {
@@ -80,6 +95,17 @@ func TestAdviceToDeleteOwnerOfClaim(t *testing.T) {
 			edit:    func(o claimOwner) { o.claim.DeletionTimestamp = &o.pod.CreationTimestamp },
 			warning: retain,
 		},
+		"a claim without a volume": {
+			edit: func(o claimOwner) { o.claim.Spec.VolumeName, o.claim.Status.Phase = "", corev1.ClaimPending },
+		},
+		"the input lacks the volumes": {edit: claimOwner.omitVolumes, warning: disown},
+		"the input lacks the volume of a terminating claim": {
+			edit: func(o claimOwner) {
+				o.omitVolumes()
+				o.claim.DeletionTimestamp = &o.pod.CreationTimestamp
+			},
+			warning: "First set the reclaim policy of the volume to Retain",
+		},
 		"an ephemeral volume": {
 			edit: func(o claimOwner) {
 				o.sts.Spec.VolumeClaimTemplates, o.claim.Name = nil, "db-0-data"
@@ -90,7 +116,7 @@ func TestAdviceToDeleteOwnerOfClaim(t *testing.T) {
 	} {
 		o := newClaimOwner()
 		c.edit(o)
-		answer := Explain(snapshot.New(noon().Add(time.Hour), o.sts, o.pod, o.claim), plan.RefTo(o.pod))
+		answer := o.explain()
 		if !strings.Contains(answer.String(), "delete pod db-0") {
 			t.Errorf("%s: no command deletes the pod:\n%s", name, answer)
 		}
@@ -135,5 +161,54 @@ func TestEachDeletionWarns(t *testing.T) {
 				t.Errorf("%s: the safe step does not come first:\n%s", file, answer)
 			}
 		}
+	}
+}
+
+func TestVolumeOfTerminatingClaim(t *testing.T) {
+	for policy, needsRetain := range map[corev1.PersistentVolumeReclaimPolicy]bool{"Delete": true, "Retain": false} {
+		o := newClaimOwner()
+		o.claim.DeletionTimestamp = &o.pod.CreationTimestamp
+		volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: "disk"}}
+		volume.Spec.PersistentVolumeReclaimPolicy = policy
+		said := o.explain(volume).Summary
+		if strings.Contains(said, "set the reclaim policy") != needsRetain {
+			t.Errorf("%s: wrong advice about the policy: %s", policy, said)
+		}
+		if !strings.Contains(said, "gets a new PVC, so you have to bind volume disk again") {
+			t.Errorf("%s: no advice to bind the volume: %s", policy, said)
+		}
+	}
+}
+
+func TestSurplusPodIsNotRecreated(t *testing.T) {
+	for policy, losesClaims := range map[appsv1.PersistentVolumeClaimRetentionPolicyType]bool{"Delete": true, "Retain": false} {
+		o := newClaimOwner()
+		o.breakImage()
+		o.sts.Spec.Replicas = new(int32(0))
+		o.sts.Spec.PersistentVolumeClaimRetentionPolicy.WhenScaled = policy
+		said := o.explain().String()
+		if !strings.Contains(said, "does not create this pod again") || strings.Contains(said, "also deletes the PVCs") != losesClaims {
+			t.Errorf("%s: wrong note for the deletion:\n%s", policy, said)
+		}
+	}
+}
+
+func TestOnDeleteAsksForNoDeletionBeforeSafeStep(t *testing.T) {
+	o := newClaimOwner()
+	o.breakImage()
+	o.sts.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
+	o.pod.Labels = map[string]string{appsv1.ControllerRevisionHashLabelKey: "db-old"}
+	o.sts.Spec.Selector = &metav1.LabelSelector{MatchLabels: o.pod.Labels}
+	revision := func(name string, number int64) plan.Object {
+		r := &appsv1.ControllerRevision{Revision: number}
+		r.Namespace, r.Name, r.OwnerReferences = "shop", name, o.pod.OwnerReferences
+		r.Labels = o.pod.Labels
+		r.Data.Raw = []byte(`{"spec":{"template":{"spec":{"containers":[{"name":"db"}]}}}}`)
+		return r
+	}
+	said := o.explain(revision("db-old", 1), revision("db-new", 2)).Summary
+	before, _, warns := strings.Cut(said, "First remove pod")
+	if !warns || !strings.Contains(said, "OnDelete") || strings.Contains(before, "delete the pod") {
+		t.Errorf("the safe step does not come first: %s", said)
 	}
 }

@@ -113,7 +113,7 @@ func (f *Finding) StatementWithWarnings() string {
 	if f.Reason == reasons.ManualActionRequired { // the statement itself asks for the deletion
 		return words.Sentences(warnings, f.Statement)
 	}
-	return words.Sentences(f.Statement, warnings)
+	return words.Sentences(f.Statement, warnings, words.Sentences(f.requests...))
 }
 
 // IsPlainDone reports whether a concluded finding says that nothing needs attention.

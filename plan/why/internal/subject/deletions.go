@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
@@ -51,17 +52,35 @@ func (cluster *Cluster) DataWarnings(deleted ...*corev1.Pod) (warnings []string)
 }
 
 // RetainVolume is the safe step for a terminating claim, whose deletion nobody can take back.
-const RetainVolume = "Back up the data first, and set the reclaim policy of the volume to Retain"
+const RetainVolume = "Back up the data first, and make sure that the reclaim policy of the volume is Retain"
 
 // TerminatingClaimWarnings is about the claims that exist only as long as a pod uses them.
 func (p Pod) TerminatingClaimWarnings() (warnings []string) {
 	for _, claim := range p.claimsWithData() {
 		if claim.DeletionTimestamp != nil {
-			warnings = append(warnings, fmt.Sprintf("first set the reclaim policy of volume %s to Retain, "+
-				"because its PVC %s is terminating, and is deleted when no pod uses it", claim.Spec.VolumeName, claim.Name))
+			warnings = append(warnings, p.terminatingClaimWarning(claim))
 		}
 	}
 	return warnings
+}
+
+func (p Pod) terminatingClaimWarning(claim *corev1.PersistentVolumeClaim) string {
+	name := "the volume"
+	if claim.Spec.VolumeName != "" {
+		name = "volume " + claim.Spec.VolumeName
+	}
+	loss := "PVC " + claim.Name + " is terminating, and is deleted when no pod uses it"
+	next := "the next pod needs a new PVC"
+	if slices.Contains(p.templateClaims(), claim.Name) {
+		next = "the next pod gets a new PVC"
+	}
+	next += ", so you have to bind " + name + " again to use its data"
+
+	volume, isKnown := p.Cluster.Get(p.Ref("PersistentVolume", claim.Spec.VolumeName)).(*corev1.PersistentVolume)
+	if isKnown && volume.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain {
+		return words.Sentences(loss, next)
+	}
+	return words.Sentences("first set the reclaim policy of "+name+" to Retain, because its "+loss, next)
 }
 
 // ownedClaimWarnings is about the claims that the garbage collector deletes after the pod. A pod
@@ -90,16 +109,30 @@ func (p Pod) ownedClaimWarnings() []string {
 		p.Name, words.Named("PVC", owned))}
 }
 
-// claimsWithData returns the claims of the pod that have a volume. It leaves out ephemeral volumes,
-// which are meant to be deleted with the pod.
+// claimsWithData returns the claims of the pod, unless they are known to wait for a volume. It
+// leaves out ephemeral volumes, which are meant to be deleted with the pod.
 func (p Pod) claimsWithData() (claims []*corev1.PersistentVolumeClaim) {
+	names := p.templateClaims() // the input may lack the volumes of the pod
 	for _, volume := range p.Spec.Volumes {
-		if volume.PersistentVolumeClaim == nil {
-			continue
+		if volume.PersistentVolumeClaim != nil {
+			names = append(names, volume.PersistentVolumeClaim.ClaimName)
 		}
-		if claim := p.Claim(volume.PersistentVolumeClaim.ClaimName); claim != nil && claim.Spec.VolumeName != "" {
+	}
+	for _, name := range generic.Distinct(names) {
+		claim := p.Claim(name)
+		if claim != nil && (claim.Status.Phase != corev1.ClaimPending || claim.Spec.VolumeName != "") {
 			claims = append(claims, claim)
 		}
 	}
 	return claims
+}
+
+// templateClaims names the claims that a StatefulSet creates for the pod.
+func (p Pod) templateClaims() (names []string) {
+	if sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet); isStatefulSet {
+		for _, template := range sts.Spec.VolumeClaimTemplates {
+			names = append(names, template.Name+"-"+p.Name)
+		}
+	}
+	return names
 }
