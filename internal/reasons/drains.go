@@ -16,8 +16,8 @@ var (
 		"Change the selectors so that each pod has one budget.")
 	PodWithoutController = finding("PodWithoutController", "failure",
 		"kubectl drain refuses a node with a pod that no controller would replace.",
-		"Move or delete the pod, or drain with --force.")
+		"First save the manifest and the data of the pod. Then move or delete the pod, or drain with --force.")
 	EmptyDirData = finding("EmptyDirData", "failure",
 		"kubectl drain refuses a node with a pod whose emptyDir would be lost.",
-		"Drain with --delete-emptydir-data if the data may be lost.")
+		"First copy any data that you need. Then drain with --delete-emptydir-data.")
 )

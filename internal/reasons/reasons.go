@@ -52,3 +52,10 @@ func Find(name Reason) (Entry, bool) {
 
 // All returns the names of all reasons, sorted.
 func All() []Reason { return slices.Sorted(maps.Keys(catalog)) }
+
+// These steps keep data. They come before the deletion in a fix, because people act while they read.
+const (
+	checkClaims  = "First check that no PVC that you need is terminating, or has a pod in its ownerReferences."
+	retainClaims = "To keep the PVCs of a StatefulSet, set both fields of its persistentVolumeClaimRetentionPolicy to Retain, " +
+		"in the cluster and in the manifest. Also remove the StatefulSet and its pods from the ownerReferences of the PVCs."
+)

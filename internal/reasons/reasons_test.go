@@ -95,3 +95,19 @@ func TestPage(t *testing.T) {
 		t.Errorf("docs/reasons.md is out of date (%v): run go test ./internal/reasons -update", err)
 	}
 }
+
+// People act while they read, so the step that keeps their data comes before a deletion.
+func TestSafeStepComesFirst(t *testing.T) {
+	deletion := regexp.MustCompile(`\b(delete|stop the|confirm the deletion|scale .*to 0)\b`)
+	for _, name := range reasons.All() {
+		entry, _ := reasons.Find(name)
+		parts := deletion.Split(strings.ToLower(entry.Fix), 2)
+		if len(parts) > 1 && !strings.Contains(parts[0], "first ") {
+			t.Errorf("%s: no safe step precedes the deletion: %s", name, entry.Fix)
+		}
+		risksClaims := []reasons.Reason{reasons.FieldImmutable, reasons.DataDeleted, reasons.OnDelete, reasons.ManualActionRequired}
+		if slices.Contains(risksClaims, name) && !strings.Contains(parts[0], "ownerreferences") {
+			t.Errorf("%s: the safe steps lack the ownerReferences: %s", name, entry.Fix)
+		}
+	}
+}
