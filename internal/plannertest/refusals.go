@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -76,6 +77,9 @@ func refusalsExpire(subject plantest.Subject) func(*rapid.T) {
 			if _, creates := u.Action.(plan.Create); creates { // or a CronJob would take its run for started
 				second.Undone = append(second.Undone, plan.Undone{Action: u.Action})
 			}
+			if s.leavesNodeWithoutPod(u.Action) {
+				second.Undone = append(second.Undone, u)
+			}
 		}
 		s.done = nil
 		if s.settle(&second); len(s.done) > 0 {
@@ -98,6 +102,17 @@ type refusingServer struct {
 // writeOf names the writes that share a lasting refusal: those of one object, or all creations of
 // one kind.
 type writeOf struct{ kind, name string }
+
+// leavesNodeWithoutPod reports whether the action adopts a daemon pod that can never be adopted or
+// replaced. Deletions wait for that missing pod, but only in a host that knows of the refusal.
+func (s *refusingServer) leavesNodeWithoutPod(a plan.Action) bool {
+	update, isUpdate := a.(plan.Update)
+	if !isUpdate || a.Target().Kind != "Pod" || plan.KindOf(s.at.Workload).Kind != "DaemonSet" {
+		return false
+	}
+	adopts := metav1.GetControllerOf(update.Before) == nil
+	return adopts && s.lasting[writeOf{kind: "Pod", name: a.Target().Name}] && s.lasting[writeOf{kind: "Pod"}]
+}
 
 // settle reports whether the host comes to rest: it gets nothing done in some rounds in a row.
 func (s *refusingServer) settle(w *host.Workload) bool {
