@@ -1,10 +1,13 @@
 title: An old pod belongs to a deleted node, with maxSurge
 risk: the workload is stuck
-kubernetes: Each sync fails before it updates a pod or cleans up the history, until the old pod is deleted.
+kubernetes: Each sync fails before it updates a pod or cleans up the history, until the old pod is deleted. A deleted node with several pods can count against maxSurge instead.
 ours: The planner updates the other nodes.
 why: The loss of one node must not stop an update.
 explains:
   '[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*|- \S+ \S+ status.*': ["error: couldn't get node for nodeName .*"]
+  '[+] (?:create Pod|event \w+ (?:Successful|Failed)Create:) .*':
+    - 'DaemonSet \S+ spec.updateStrategy.rollingUpdate.maxSurge: [1-9].*'
+    - 'the deleted node \S+ has several pods'
 difference: |
   + create Pod web-*
   + delete Pod web-1

@@ -11,6 +11,12 @@ explains:
   '- (?:delete Pod|event Normal SuccessfulDelete:|PersistentVolumeClaim \S+ metadata.ownerReferences).*|. StatefulSet \S+ status.*':
     - 'PersistentVolumeClaim \S+ belongs to an earlier pod'
     - 'the planner leaves a pod missing'
+  # An unavailable pod that stays is not created again.
+  '- (?:create Pod|event Normal SuccessfulCreate: Create Pod) (\S+).*':
+    - 'delete Pod ${1}'
+    - 'the planner keeps Pod ${1}'
+    - 'PersistentVolumeClaim \S+ belongs to an earlier pod'
+    - 'the planner leaves a pod missing'
 difference: |
   - StatefulSet web status.currentReplicas: 1
   - StatefulSet web status.replicas: 1
