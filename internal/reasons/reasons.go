@@ -57,5 +57,6 @@ func All() []Reason { return slices.Sorted(maps.Keys(catalog)) }
 const (
 	checkClaims  = "First check that no PVC that you need is terminating, or has a pod in its ownerReferences."
 	retainClaims = "To keep the PVCs of a StatefulSet, set both fields of its persistentVolumeClaimRetentionPolicy to Retain, " +
-		"in the cluster and in the manifest. Also remove the StatefulSet and its pods from the ownerReferences of the PVCs."
+		"in the cluster and in the manifest. Also remove the StatefulSet and its pods from the ownerReferences of the PVCs. " +
+		"If a PVC is terminating, set the reclaim policy of its volume to Retain."
 )

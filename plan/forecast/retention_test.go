@@ -172,3 +172,35 @@ func TestOnlyOneStepIsFirst(t *testing.T) {
 		}
 	}
 }
+
+// A deleted claim exists only as long as its pod does, whatever the retention policy says.
+func TestTerminatingClaimOfDeletedSet(t *testing.T) {
+	other := secret("name: other", "")
+	base := setWith("replicas: 2,") + other
+	const safeStep = "First make sure that the volume of each terminating PVC (data-web-1) has the reclaim policy Retain"
+	const loss = "from being deleted: data-web-1 [DataDeleted]"
+	running := withOwnedClaim(t, base, 2, nil)
+	all := running.List("", "")
+	for _, obj := range all {
+		if obj.GetName() == "data-web-1" {
+			obj.SetDeletionTimestamp(&metav1.Time{Time: running.Now()})
+			obj.SetFinalizers([]string{"kubernetes.io/pvc-protection"})
+		}
+	}
+	for manifest, phrases := range map[string][]string{
+		"":                           {loss},
+		forcedSet(""):                {loss, safeStep},
+		setWith("serviceName: new,"): {safeStep},
+	} {
+		change := forecast.Change{Manifests: manifestsOf(t, manifest+other), Previous: manifestsOf(t, base), ApplyWith: "flux"}
+		report, err := forecast.Preview(snapshot.New(running.Now(), all...), change, forecast.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, phrase := range phrases {
+			if !strings.Contains(report.String(), phrase) {
+				t.Errorf("the report lacks %q:\n%s", phrase, report)
+			}
+		}
+	}
+}

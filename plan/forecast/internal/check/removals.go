@@ -83,7 +83,7 @@ func checkRecreated(p *change) (found finding.List) {
 }
 
 func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
-	owned := ownedClaims(p.Observed, set)
+	owned, terminating := ownedClaims(p.Observed, set), terminatingClaims(p.Observed, set)
 	running := text.Count(len(slices.DeleteFunc(objects.OfType[*corev1.Pod](p.Observed.Below(set)), pods.IsFinished)), "pod")
 	successor := ""
 	for _, m := range p.Rollouts {
@@ -98,6 +98,10 @@ func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
 	case len(owned) > 0:
 		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
 			"the change deletes the StatefulSet, its %s and the PVCs that they still own: %s%s", running, words.Some(owned), successor)
+	case len(terminating) > 0:
+		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
+			"the change deletes the StatefulSet and its %s, which keep terminating PVCs from being deleted: %s%s",
+			running, words.Some(terminating), successor)
 	case len(set.Spec.VolumeClaimTemplates) > 0:
 		found.Add(finding.Warning, reasons.DataLeftBehind, plan.RefTo(set),
 			"the change deletes the StatefulSet and its %s. The data stays in PersistentVolumeClaims that no pod uses%s", running, successor)

@@ -97,9 +97,13 @@ func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
 	if !isSet {
 		return nil
 	}
+	if terminating := terminatingClaims(observed, set); len(terminating) > 0 {
+		steps = append(steps, "Make sure that the volume of each terminating PVC ("+words.Some(terminating)+
+			") has the reclaim policy Retain, because such a PVC is deleted when no pod uses it.")
+	}
 	owned := ownedClaims(observed, set)
 	if !deletesClaims(set) && len(owned) == 0 {
-		return nil
+		return steps
 	}
 	var fields []string
 	if deletesClaims(set) {
@@ -134,6 +138,25 @@ func ownedClaims(observed *snapshot.Cluster, set *appsv1.StatefulSet) (names []s
 	for _, claim := range objects.List[*corev1.PersistentVolumeClaim](observed, set.Namespace) {
 		losesAllOwners := len(claim.OwnerReferences) > 0 && !slices.ContainsFunc(claim.OwnerReferences, stays)
 		if losesAllOwners && !isEphemeral[claim.Name] {
+			names = append(names, claim.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// terminatingClaims names the deleted claims that the pods of a StatefulSet still use.
+func terminatingClaims(observed *snapshot.Cluster, set *appsv1.StatefulSet) (names []string) {
+	isUsed := map[string]bool{}
+	for _, pod := range objects.OfType[*corev1.Pod](observed.Below(set)) {
+		for _, volume := range pod.Spec.Volumes {
+			if volume.PersistentVolumeClaim != nil {
+				isUsed[volume.PersistentVolumeClaim.ClaimName] = true
+			}
+		}
+	}
+	for _, claim := range objects.List[*corev1.PersistentVolumeClaim](observed, set.Namespace) {
+		if claim.DeletionTimestamp != nil && isUsed[claim.Name] {
 			names = append(names, claim.Name)
 		}
 	}
