@@ -177,6 +177,9 @@ func TestVolumeOfTerminatingClaim(t *testing.T) {
 		if !strings.Contains(said, "gets a new PVC, so you have to bind volume disk again") {
 			t.Errorf("%s: no advice to bind the volume: %s", policy, said)
 		}
+		if !strings.Contains(said, "Do not scale down for that") {
+			t.Errorf("%s: no warning of whenScaled: %s", policy, said)
+		}
 	}
 }
 

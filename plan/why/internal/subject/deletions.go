@@ -75,6 +75,9 @@ func (p Pod) terminatingClaimWarning(claim *corev1.PersistentVolumeClaim) string
 		next = "the next pod gets a new PVC"
 	}
 	next += ", so you have to bind " + name + " again to use its data"
+	if sts, isStatefulSet := p.Workload.(*appsv1.StatefulSet); isStatefulSet && objects.DeletesWhenScaled(sts) {
+		next = words.Sentences(next, "do not scale down for that, because whenScaled: Delete would delete the other PVCs")
+	}
 
 	volume, isKnown := p.Cluster.Get(p.Ref("PersistentVolume", claim.Spec.VolumeName)).(*corev1.PersistentVolume)
 	if isKnown && volume.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain {
