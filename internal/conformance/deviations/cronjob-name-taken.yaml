@@ -1,10 +1,15 @@
 title: The name of the next Job is taken
-kubernetes: Each sync tries to create the Job. If the API server refuses for a reason other than the name, an event reports the error.
-ours: The planner does not try to create the Job. A Wait action names the existing Job.
+kubernetes: Each sync tries to create the Job. With concurrencyPolicy Replace, it first deletes the running Jobs. If the API server refuses for a reason other than the name, an event reports the error.
+ours: The planner does not try to create the Job, so it replaces no running Job. A Wait action names the existing Job.
 why: The cache already shows that the creation would fail.
 refuses: create Job
 explains:
   '- event Warning FailedCreate: Error creating job: jobs.batch "(\S+)" .*': ['Job ${1} metadata.name: .*']
+  # The Job that only Kubernetes has deleted gets its pod.
+  '[+] create Pod (\S+)-\*':
+    - 'CronJob \S+ spec.concurrencyPolicy: Replace'
+    - 'delete Job ${1}'
+    - 'create Job .* already exists'
 difference: |
   - event Warning FailedCreate: Error creating job: jobs.batch "tick-29539440" is forbidden: exceeded quota
 ---
