@@ -107,7 +107,7 @@ type writeOf struct{ kind, name string }
 // replaced. Deletions wait for that missing pod, but only in a host that knows of the refusal.
 func (s *refusingServer) leavesNodeWithoutPod(a plan.Action) bool {
 	update, isUpdate := a.(plan.Update)
-	if !isUpdate || a.Target().Kind != "Pod" || plan.KindOf(s.at.Workload).Kind != "DaemonSet" {
+	if !isUpdate || a.Target().Kind != "Pod" || s.subject.Kind(s.at.Policy).Name != "DaemonSet" {
 		return false
 	}
 	adopts := metav1.GetControllerOf(update.Before) == nil
