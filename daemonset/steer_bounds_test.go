@@ -134,6 +134,9 @@ func isBroken(p steertest.State, now time.Time) bool {
 	if !p.HasRun && p.Release != steertest.MissingCommand {
 		return p.Status.ContainerStatuses[0].State.Waiting.Reason != "ContainerCreating"
 	}
+	if p.Release == steertest.BrokenSidecar && !p.Runs && p.HasLongestBackOff {
+		return p.DownFor(now) >= 10*time.Minute // the main container has stopped, too
+	}
 	return staysInBackOff(p, now) || !p.Release.KeepsRunning() && (p.HasLongestBackOff || p.DownFor(now) >= 10*time.Minute)
 }
 
