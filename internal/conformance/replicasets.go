@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
 
@@ -96,6 +97,10 @@ func deploymentFacts(at snapshot, c comparison) (facts []string) {
 		if desired, ok := recorded(rs, "desired-replicas"); ok && *rs.Spec.Replicas > 0 {
 			isScaled[desired == *d.Spec.Replicas] = true
 		}
+	}
+	hasPods := func(rs *appsv1.ReplicaSet) bool { return *rs.Spec.Replicas > 0 }
+	if isScaled[false] && len(generic.Filter(plantest.All[*appsv1.ReplicaSet](at.Snapshot), hasPods)) > 1 {
+		facts = append(facts, "spec.replicas has changed while several ReplicaSets have pods")
 	}
 	if isScaled[true] && isScaled[false] {
 		facts = append(facts, "only some ReplicaSets are scaled already")

@@ -5,6 +5,12 @@ ours: The planner corrects the annotation, and the rollout starts.
 why: A rollout must not be stuck forever.
 explains:
   '[+] (?:(?:create |delete )?ReplicaSet |Deployment \S+ (?:status|metadata.annotations)|event ).*|- (Deployment|ReplicaSet) \S+ status.*': ['Kubernetes still counts the Deployment as scaled']
+  # Kubernetes goes on once a terminating ReplicaSet is gone. Only the planner has scaled that one
+  # down, so only there has the condition changed in between.
+  '[+] Deployment \S+ status.conditions\[Available\].message: Deployment has minimum availability\.':
+    - 'Deployment \S+ spec.strategy.type: Recreate'
+    - 'spec.replicas has changed while several ReplicaSets have pods'
+    - 'ReplicaSet \S+ metadata.deletionTimestamp: .*'
 difference: |
   + Deployment web metadata.annotations.deployment.kubernetes.io/revision: 1
   + Deployment web status.conditions[Progressing].lastTransitionTime: 2026-03-01T12:00:00Z
