@@ -3,9 +3,13 @@ kubernetes: The controller deletes the Job, so the run is due again. The run sta
 ours: The Job stays until status.lastScheduleTime records the run.
 why: Each run must start only once.
 explains:
-  '- .*|[+] (?:CronJob \S+ status|event ).*': ['delete Job \S+', 'create Job .*']
-  '- event Normal JobAlreadyActive: .*': ['delete Job \S+(\n.*)*\nevent Normal JobAlreadyActive: .*']
-  '- (delete Job|event Normal SuccessfulDelete: Deleted job) (\S+)': ['Job ${2} metadata.annotations.batch.kubernetes.io/cronjob-scheduled-timestamp: .*']
+  '- .*|[+] (?:CronJob \S+ status|event ).*': ['Kubernetes deletes a Job, and starts its run again']
+  '- event Normal JobAlreadyActive: .*':
+    - 'delete Job \S+(\n.*)*\nevent Normal JobAlreadyActive: .*'
+    - 'Job \S+ is of a run that the status does not tell'
+  '- (?:delete Job|event Normal SuccessfulDelete: Deleted job) (\S+)':
+    - 'Job ${1} is of a run that the status does not tell'
+    - 'the planner keeps the finished Job ${1}'
 difference: |
   - delete Job tick-29539445
   - event Normal SuccessfulDelete: Deleted job tick-29539445

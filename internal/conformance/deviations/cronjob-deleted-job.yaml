@@ -5,6 +5,11 @@ why: status.active should list every Job whose pods may still run.
 explains:
   '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['delete Job \S+ \(again\)']
   '- breaks a rule: .*': ['delete Job \S+', 'CronJob \S+ spec.concurrencyPolicy: Replace']
+  # A finalizer keeps the Job that both sides have deleted.
+  '- (?:CronJob \S+ status.active\[|event Warning UnexpectedJob: .*: )([\w-]+).*':
+    - 'CronJob \S+ spec.concurrencyPolicy: Replace'
+    - 'delete Job ${1}'
+    - 'Job ${1} metadata.finalizers.*'
 difference: |
   - CronJob tick status.active[tick-29539430].apiVersion: none
   - CronJob tick status.active[tick-29539430].kind: none

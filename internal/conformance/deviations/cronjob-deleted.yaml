@@ -3,7 +3,7 @@ kubernetes: The controller still deletes Jobs that exceed the history limits.
 ours: The planner writes only the status.
 why: The garbage collector deletes the Jobs.
 explains:
-  '- .*': ['CronJob \S+ metadata.deletionTimestamp: .*']
+  '- (?:delete Job|event Normal SuccessfulDelete:) .*': ['CronJob \S+ metadata.deletionTimestamp: .*']
 difference: |
   - delete Job tick-29539430
   - event Normal SuccessfulDelete: Deleted job tick-29539430

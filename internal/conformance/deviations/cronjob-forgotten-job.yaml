@@ -3,7 +3,7 @@ kubernetes: The controller records the event UnexpectedJob, and never adds the J
 ours: The planner adds the Job to status.active, if the CronJob has created the Job.
 why: Forbid means that no two Jobs run at the same time.
 explains:
-  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['event Warning UnexpectedJob: .*']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['event Warning UnexpectedJob: .* \S+-\d{8}']
 difference: |
   + CronJob tick status.active[tick-29539430].apiVersion: batch/v1
   + CronJob tick status.active[tick-29539430].kind: Job

@@ -4,7 +4,9 @@ ours: The most recent run starts.
 why: The Kubernetes documentation describes this behavior.
 now: 2026-03-01T13:00:00.251Z
 explains:
-  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*': ['CronJob \S+ spec.schedule: .*[-,].*']
+  '- .*|[+] (?:(?:create|delete) Job |create Pod |CronJob \S+ status|event ).*':
+    - 'CronJob \S+ spec.schedule: .*[-,].*'
+    - 'Kubernetes tries to start no run'
 difference: |
   + CronJob tick status.active[tick-29539499].apiVersion: batch/v1
   + CronJob tick status.active[tick-29539499].kind: Job

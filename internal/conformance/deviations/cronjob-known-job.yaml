@@ -4,7 +4,7 @@ ours: The planner sees the Job, and creates nothing.
 why: The Job already exists.
 explains:
   '. event Normal SawCompletedJob: .*': ['create Job .* already exists']
-  '[+] CronJob \S+ status.lastScheduleTime: .*': ['Job \S+ metadata.annotations.batch.kubernetes.io/cronjob-scheduled-timestamp: .*']
+  '[+] CronJob \S+ status.lastScheduleTime: .*': ['Job \S+ is of a run that the status does not tell']
   '- event Normal JobAlreadyActive: .*': ['Job \S+ is of a run that the status does not tell']
 difference: |
   - event Normal SawCompletedJob: Saw completed job: tick-29539440, condition: Complete

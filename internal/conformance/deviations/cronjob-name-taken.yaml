@@ -5,11 +5,12 @@ why: The cache already shows that the creation would fail.
 refuses: create Job
 explains:
   '- event Warning FailedCreate: Error creating job: jobs.batch "(\S+)" .*': ['Job ${1} metadata.name: .*']
-  # The Job that only Kubernetes has deleted gets its pod.
-  '[+] create Pod (\S+)-\*':
+  # Only Kubernetes replaces the running Job. So only with the planner does that Job get its pod.
+  '(?:- delete Job |- event Normal SuccessfulDelete: Deleted job |. CronJob \S+ status.active\[|[+] create Pod )([\w-]*\w).*':
     - 'CronJob \S+ spec.concurrencyPolicy: Replace'
+    - 'CronJob \S+ status.active\[${1}\].*'
     - 'delete Job ${1}'
-    - 'create Job .* already exists'
+    - 'Kubernetes tries to create a Job whose name is taken'
 difference: |
   - event Warning FailedCreate: Error creating job: jobs.batch "tick-29539440" is forbidden: exceeded quota
 ---
