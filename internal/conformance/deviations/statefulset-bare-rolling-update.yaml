@@ -9,6 +9,10 @@ ourRisk: too few pods run
 advice: Set rollingUpdate.partition above 0, so that lost pods below it keep the old template.
 explains:
   '. (?:Pod \S+ (?:metadata.labels|spec.containers)|StatefulSet \S+ status.\S+(?:Replicas|Revision)|event .* Pod).*': ['.* spec.template..*\nStatefulSet \S+ spec.updateStrategy.type: RollingUpdate']
+  # The two templates differ in more than the image, and Kubernetes may replace its pod at once.
+  '. Pod (\S+) (?:metadata.annotations|spec.volumes).*|- Pod (\S+) metadata.deletion.*':
+    - '.* spec.template..*\nStatefulSet \S+ spec.updateStrategy.type: RollingUpdate'
+    - 'create Pod ${1}${2}'
 difference: |
   - event Normal SuccessfulDelete: Delete Pod web-0 in StatefulSet web successful
 ---
