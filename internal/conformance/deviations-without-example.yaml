@@ -82,6 +82,15 @@
   ours: The replacement takes the freed part, so the next node gets its new pod later.
 
 - kind: DaemonSet
+  title: An orphan cannot be adopted during an update without maxSurge, and new pods are refused, too
+  kubernetes: ends the sync at the adoption, and deletes no pod
+  ours: >-
+    The first plan, and the first plan after a restart, expect the adoption to succeed. If no other
+    node lacks its pod, they delete all unavailable old pods, even those that would recover.
+  ourRisk: too few pods run
+  advice: Remove the cause of the refusals. The deleted pods are then replaced.
+
+- kind: DaemonSet
   title: A node joins before each plan, and the host plans only once per tick
   kubernetes: has no such host
   ours: Each plan creates a missing pod. So unavailable old pods stay until no more nodes join.
