@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	"k8s.io/client-go/kubernetes"
@@ -12,15 +13,17 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 
 	builtin "github.com/kubeplan/kubeplan/internal/kube/kinds"
+	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
 
-// client returns a clientset whose requests the simulated API server answers.
-func (c *cluster) client() kubernetes.Interface {
+// client returns a clientset whose requests the simulated API server answers. Each seed gives
+// other generated names.
+func (c *cluster) client(seed int) kubernetes.Interface {
 	client := &fake.Clientset{}
 	client.AddReactor("*", "*", func(request clienttesting.Action) (bool, runtime.Object, error) {
-		obj, err := c.answer(request)
+		obj, err := c.answer(request, seed)
 		if err != nil || obj == nil {
 			return true, nil, err
 		}
@@ -29,7 +32,7 @@ func (c *cluster) client() kubernetes.Interface {
 	return client
 }
 
-func (c *cluster) answer(request clienttesting.Action) (plan.Object, error) {
+func (c *cluster) answer(request clienttesting.Action, seed int) (plan.Object, error) {
 	resource := request.GetResource()
 	kind, _ := builtin.Find(resource.Resource)
 	target := plan.Ref{APIVersion: resource.GroupVersion().String(), Kind: kind.Name, Namespace: request.GetNamespace()}
@@ -45,7 +48,13 @@ func (c *cluster) answer(request clienttesting.Action) (plan.Object, error) {
 		if target.Name == "" {
 			generateName = obj.GetGenerateName()
 		}
-		return c.write("create", target, generateName, func(server *apiserver.Server) (plan.Object, error) { return server.Create(c.Now, obj) })
+		return c.write("create", target, generateName, func(server *apiserver.Server) (plan.Object, error) {
+			if generateName != "" {
+				source := &metav1.ObjectMeta{ResourceVersion: fmt.Sprint(seed, "/", server.Version())}
+				obj.SetName(names.NewGenerator(source, c.List(kind.Name), nil).Name(generateName))
+			}
+			return server.Create(c.Now, obj)
+		})
 	case clienttesting.UpdateActionImpl:
 		obj := r.Object.(plan.Object)
 		target.Name = obj.GetName()

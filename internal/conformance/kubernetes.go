@@ -44,7 +44,7 @@ var prepare = sync.OnceFunc(func() {
 // sync has the controller of Kubernetes synchronize the workload until nothing is left to do. The
 // informers list objects in the given order.
 func (c *cluster) sync(start func(*controller) syncFunc, order int) error {
-	parts := newController(c.client(), order, c.note)
+	parts := newController(c.client(order), order, c.note)
 	sync := start(parts)
 	defer parts.stop()
 	c.inOrder = true
