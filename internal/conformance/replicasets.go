@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	deploymentutil "k8s.io/kubernetes/pkg/controller/deployment/util"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -107,8 +108,12 @@ func deploymentFacts(at snapshot, c comparison) (facts []string) {
 	}
 	for _, obj := range at.List("ReplicaSet") {
 		rs := obj.(*appsv1.ReplicaSet)
-		if !rs.CreationTimestamp.Before(&progress.LastUpdateTime) && !strings.Contains(progress.Message, rs.Name) {
-			facts = append(facts, "Progressing does not tell of "+rs.Name+" yet")
+		if !rs.CreationTimestamp.Before(&progress.LastUpdateTime) {
+			const revision = deploymentutil.RevisionAnnotation
+			isNew := deploymentutil.EqualIgnoreHash(&rs.Spec.Template, &d.Spec.Template)
+			if !strings.Contains(progress.Message, rs.Name) || isNew && rs.Annotations[revision] != d.Annotations[revision] {
+				facts = append(facts, "Progressing does not tell of "+rs.Name+" yet")
+			}
 		}
 		if _, ok := recorded(rs, "desired-replicas"); !ok {
 			facts = append(facts, rs.Name+" does not record desired-replicas")
