@@ -45,6 +45,13 @@
   advice: Remove the cause that the Warning FailedUpdate names, or undo the rollback.
 
 - kind: Deployment
+  title: With Recreate, several old ReplicaSets have pods, and one of them cannot be updated
+  kubernetes: ends the sync at that ReplicaSet, so the newer ones keep their pods
+  ours: The other old ReplicaSets are scaled to 0, and no new pods start until the refusal ends.
+  ourRisk: too few pods run
+  advice: Remove the cause that the Warning FailedUpdate names.
+
+- kind: Deployment
   title: The API server refuses to update a ReplicaSet again and again
   kubernetes: logs the error, and records no event
   ours: From the second refusal on, the Deployment gets the Warning FailedUpdate.
