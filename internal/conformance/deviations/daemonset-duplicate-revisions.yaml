@@ -1,6 +1,10 @@
 title: Two ControllerRevisions have the same template
-kubernetes: All pods get the hash label of the newer revision, even if that revision is being deleted. This includes pods of other templates, which then count as updated.
-ours: Only the pods of the deleted duplicate get the new hash label.
+kubernetes: All pods get the hash label of the newer revision, even if that revision is being deleted. This includes pods of other templates, which then count as updated. In that one sync, a surge still takes the relabeled pods for old pods.
+ours: >-
+  Only the pods of the deleted duplicate get the new hash label. With maxSurge, a node can have a
+  pod of each revision. The older pod then stays, even if only the other one is available.
+ourRisk: too few pods run
+advice: Delete the pod that does not work.
 why: The hash label must identify the template from which the pod was created.
 explains:
   '- .*|[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*|[+] (?:Pod \S+ metadata.labels|ControllerRevision \S+ revision).*': ['ControllerRevision \S+ holds the same as another', 'delete ControllerRevision .*']
