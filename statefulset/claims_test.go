@@ -212,6 +212,32 @@ func TestClaimsOfOthers(t *testing.T) {
 	}
 }
 
+// A claim that loses its living owner must not keep a deleted one, or the garbage collector would
+// delete it despite Retain.
+func TestReleaseBesideFormerOwner(t *testing.T) {
+	formerSet := ownedBy("apps/v1", "StatefulSet", "web", "uid-former", false)
+	formerPod := ownedBy("v1", "Pod", "web-0", "uid-former", false)
+	set := ownedBy("apps/v1", "StatefulSet", "web", "uid-web", true)
+	backup := ownedBy("v1", "ConfigMap", "backup", "uid-backup", false)
+	withPod := func() *cluster { return web(1, claims("data")).pod(0) }
+	for _, tt := range []struct {
+		name    string
+		cluster *cluster
+		want    string
+	}{
+		{"the StatefulSet releases it", withPod().claim("data", 0, formerSet, set), ""},
+		{"the pod releases it", withPod().claim("data", 0, formerPod, ownedByPod(0)), ""},
+		{"its pod is gone", web(0, claims("data")).claim("data", 0, formerSet, formerPod, set), ""},
+		{"another owner stays", withPod().claim("data", 0, backup, formerSet, set), "ConfigMap backup"},
+		{"nobody releases it", withPod().claim("data", 0, formerSet), "StatefulSet web"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			tt.cluster.carryOutUpdates(t)
+			expect(t, "owners", []string{ownersOf(tt.cluster.Claims[0])}, tt.want)
+		})
+	}
+}
+
 // A warning tells that the retention policy has no effect on a claim, once the pod is created.
 func TestWarningOfForeignClaims(t *testing.T) {
 	c := web(1, claims("data", "log"), retention(remove, retain)).claim("data", 0, ownedBy("apps/v1", "Deployment", "other", "uid-other", true))

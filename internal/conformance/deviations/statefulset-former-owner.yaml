@@ -1,9 +1,11 @@
-title: The claim of an existing pod has an earlier owner of the same name, and no controller
+title: The claim of an existing pod has an earlier owner of the same name that is not its controller
 kubernetes: The controller does not change a claim that an earlier StatefulSet or pod of the same name owns.
-ours: The planner adds the owner that the retention policy requires, and keeps the earlier owner.
+ours: >-
+  The planner adds the owner that the retention policy requires. If the policy requires none, and
+  the current StatefulSet or pod is an owner, too, the planner removes both owners.
 why: >-
   The garbage collector deletes a claim after its last owner. So a further owner can only delay
-  the deletion.
+  the deletion, and a claim without owners stays.
 explains:
   '[+] PersistentVolumeClaim (\S+?-(web-\d+)) metadata.ownerReferences\[web-\d+\].*':
     - 'PersistentVolumeClaim ${1} belongs to an earlier (workload of the same name|pod)'
