@@ -4,7 +4,7 @@ ours: >-
   Only the pods of the deleted duplicate get the new hash label. With maxSurge, a node can have a
   pod of each revision. The older pod then stays, even if only the other one is available.
 ourRisk: too few pods run
-advice: Delete the pod that does not work.
+advice: Delete the pod that does not work. It is then replaced.
 why: The hash label must identify the template from which the pod was created.
 explains:
   '- .*|[+] (?:(?:create|delete) Pod |delete ControllerRevision |Pod web-\* |DaemonSet \S+ status|event ).*|[+] (?:Pod \S+ metadata.labels|ControllerRevision \S+ revision).*': ['ControllerRevision \S+ holds the same as another', 'delete ControllerRevision .*']

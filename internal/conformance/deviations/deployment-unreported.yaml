@@ -2,7 +2,8 @@ title: The controller restarts after it has created a ReplicaSet
 kubernetes: The condition Progressing does not mention the new ReplicaSet, or says that the ReplicaSet was found. After a conflict, the condition may also miss the end of a rollout.
 ours: >-
   The condition says that the ReplicaSet was created, and the progress deadline starts at that time.
-  A ReplicaSet counts as reported once the condition names it, and the Deployment has its revision.
+  A ReplicaSet counts as reported only if the condition names it and its revision equals that of
+  the Deployment.
 why: A restart of the controller should not change the result.
 explains:
   '[-+] Deployment \S+ status.conditions\[Progressing\].*': ['Progressing does not tell of \S+ yet']

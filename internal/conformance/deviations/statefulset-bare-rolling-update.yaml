@@ -12,7 +12,7 @@ explains:
   # The two templates differ in more than the image, and Kubernetes may replace its pod at once.
   '. Pod (\S+) (?:metadata.annotations|spec.volumes).*|- Pod (\S+) metadata.deletion.*':
     - '.* spec.template..*\nStatefulSet \S+ spec.updateStrategy.type: RollingUpdate'
-    - 'create Pod ${1}${2}'
+    - 'the two sides give Pod ${1}${2} different revisions'
 difference: |
   - event Normal SuccessfulDelete: Delete Pod web-0 in StatefulSet web successful
 ---

@@ -4,7 +4,7 @@ kubernetes: The controller updates only the claims of existing pods. The claim o
 ours: The planner removes the owner reference of the StatefulSet from all claims.
 why: Retain means that the claims outlive the StatefulSet. If whenDeleted changes to Delete instead, neither Kubernetes nor kubeplan changes such a claim, so no data is lost unexpectedly.
 explains:
-  '[+] PersistentVolumeClaim (\S+) metadata.ownerReferences\S+: none': ['PersistentVolumeClaim ${1} metadata.ownerReferences\S+: StatefulSet']
+  '[+] PersistentVolumeClaim (\S+) metadata.ownerReferences\[(?:web\S*|\d)\]\S+: none': ['PersistentVolumeClaim ${1} metadata.ownerReferences\S+: StatefulSet']
 difference: |
   + PersistentVolumeClaim data-web-0 metadata.ownerReferences[web].apiVersion: none
   + PersistentVolumeClaim data-web-0 metadata.ownerReferences[web].controller: none

@@ -7,20 +7,20 @@ why: >-
   The garbage collector deletes a claim after its last owner. So a further owner can only delay
   the deletion, and a claim without owners stays.
 explains:
-  '[+] PersistentVolumeClaim (\S+?-(web-\d+)) metadata.ownerReferences\[web-\d+\].*':
+  '[+] PersistentVolumeClaim (\S+?-(web-\d+)) metadata.ownerReferences\[web-\d+\]\.\w+: (?:v1|Pod|true|\S*web-\d+|\*)':
     - 'PersistentVolumeClaim ${1} belongs to an earlier (workload of the same name|pod)'
-    - 'PersistentVolumeClaim ${1} names no controller'
+    - 'PersistentVolumeClaim ${1} has no reference with controller: true'
     - 'StatefulSet \S+ \S+whenScaled: Delete'
     - 'Pod ${2} is surplus'
   # The second owner of one name goes by its index.
-  '[+] PersistentVolumeClaim (\S+?-(web-\d+)) metadata.ownerReferences\[\d\].*':
+  '[+] PersistentVolumeClaim (\S+?-(web-\d+)) metadata.ownerReferences\[\d\]\.\w+: (?:v1|Pod|true|\S*web-\d+|\*)':
     - 'PersistentVolumeClaim ${1} belongs to an earlier pod'
-    - 'PersistentVolumeClaim ${1} names no controller'
+    - 'PersistentVolumeClaim ${1} has no reference with controller: true'
     - 'StatefulSet \S+ \S+whenScaled: Delete'
     - 'Pod ${2} is surplus'
-  '[+] PersistentVolumeClaim (\S+) metadata.ownerReferences\[\d\].*':
+  '[+] PersistentVolumeClaim (\S+) metadata.ownerReferences\[\d\]\.\w+: (?:apps/v1|StatefulSet|true|\S*web|\*)':
     - 'PersistentVolumeClaim ${1} belongs to an earlier workload of the same name'
-    - 'PersistentVolumeClaim ${1} names no controller'
+    - 'PersistentVolumeClaim ${1} has no reference with controller: true'
     - 'StatefulSet \S+ \S+whenDeleted: Delete'
 difference: |
   + PersistentVolumeClaim data-web-0 metadata.ownerReferences[web-0].apiVersion: v1

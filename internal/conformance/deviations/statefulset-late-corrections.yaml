@@ -4,7 +4,7 @@ kubernetes: The controller corrects this only when it reaches that pod. With Ord
 ours: The planner corrects this at once.
 why: Replacing a pod must not delete its data.
 explains:
-  '[+] (?:Pod \S+ metadata.labels|PersistentVolumeClaim \S+ metadata.ownerReferences\S+: none|create PersistentVolumeClaim|event Normal Successful(?:Create: Create Claim|Update:)).*|- breaks a rule: guarantee ClaimsStay: pod \S+ is deleted, and takes .*': []
+  '[+] (?:Pod \S+ metadata.labels|PersistentVolumeClaim \S+ metadata.ownerReferences\[(?:web\S*|\d)\]\S+: none|create PersistentVolumeClaim|event Normal Successful(?:Create: Create Claim|Update:)).*|- breaks a rule: guarantee ClaimsStay: pod \S+ is deleted, and takes .*': []
   '. (?:StatefulSet \S+ status|create Pod|event .* Pod).*': ['breaks a rule: guarantee ClaimsStay: pod \S+ is deleted, and takes .*']
   '[+] PersistentVolumeClaim \S+ metadata.ownerReferences\[web\].*': ['StatefulSet \S+ \S+whenDeleted: Delete']
 difference: |
