@@ -229,6 +229,10 @@ func TestReleaseBesideFormerOwner(t *testing.T) {
 		{"the pod releases it", withPod().claim("data", 0, formerPod, ownedByPod(0)), ""},
 		{"its pod is gone", web(0, claims("data")).claim("data", 0, formerSet, formerPod, set), ""},
 		{"another owner stays", withPod().claim("data", 0, backup, formerSet, set), "ConfigMap backup"},
+		{"a surplus pod stays its owner while the scale-down waits",
+			web(1, claims("data"), retention(retain, remove)).pod(0, unready).pod(1).
+				claim("data", 1, set, ownedBy("v1", "Pod", "web-1", "uid-web-1", false)),
+			"Pod web-1"},
 		{"nobody releases it", withPod().claim("data", 0, formerSet), "StatefulSet web"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {

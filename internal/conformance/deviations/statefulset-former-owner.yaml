@@ -1,8 +1,9 @@
 title: The claim of an existing pod has an earlier owner of the same name that is not its controller
-kubernetes: The controller does not change a claim that an earlier StatefulSet or pod of the same name owns.
+kubernetes: The controller does not change a claim that an earlier StatefulSet or pod of the same name owns, unless the current one is listed first.
 ours: >-
-  The planner adds the owner that the retention policy requires. If the policy requires none, and
-  the current StatefulSet or pod is an owner, too, the planner removes both owners.
+  The planner adds the owner that the retention policy requires, and keeps the earlier owner. If
+  the policy requires none, and the current StatefulSet or pod is an owner, too, the planner
+  removes both. It does not change a claim that has another controller.
 why: >-
   The garbage collector deletes a claim after its last owner. So a further owner can only delay
   the deletion, and a claim without owners stays.
