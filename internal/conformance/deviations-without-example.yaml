@@ -98,6 +98,22 @@
   advice: Remove the cause of the refusals. The deleted pods are then replaced.
 
 - kind: DaemonSet
+  title: A failed pod is deleted during an update without maxSurge, and its replacement is refused
+  kubernetes: updates no pod until it has seen the deletion, and then stops at the refusal
+  ours: >-
+    No pod is missing yet. So the plan that deletes the failed pod also deletes the unavailable old
+    pods of other nodes, even those that would recover.
+  ourRisk: too few pods run
+  advice: Remove the cause that the Warning FailedCreate names. The deleted pods are then replaced.
+
+- kind: DaemonSet
+  title: A node with an unavailable old pod also has a duplicate to delete
+  kubernetes: deletes the duplicate, and then updates all nodes in one sync
+  ours: >-
+    The other nodes are updated one plan earlier. By then a pod may be missing, or maxSurge may be
+    used up, so the update can go on later than in Kubernetes.
+
+- kind: DaemonSet
   title: A node joins before each plan, and the host plans only once per tick
   kubernetes: has no such host
   ours: Each plan creates a missing pod. So unavailable old pods stay until no more nodes join.
