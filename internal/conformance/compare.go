@@ -76,6 +76,9 @@ func (k kind) takeOver(fromOurs, fromKubernetes plantest.Snapshot, order int) ([
 // over maps, and Go begins with the same key of a small map most of the time.
 const orders = 50
 
+// differs begins the report of a difference. Other reports are about an error or a broken rule.
+const differs = "what no row explains:"
+
 // check compares the two on a snapshot. It returns the rows that explain the difference, or else a
 // summary of what no row explains, and a report about it.
 func (k kind) check(t *testing.T, at snapshot, rows []*row) (explained []*row, unexplained, report string) {
@@ -91,7 +94,7 @@ func (k kind) check(t *testing.T, at snapshot, rows []*row) (explained []*row, u
 		}
 		if order == 0 {
 			unexplained = strings.Join(rest, "\n")
-			report = fmt.Sprintf("what no row explains:%s\nKubernetes:%s\nours:%s\n%s", indent(rest), indent(c.kubernetes.history), indent(c.ours.history), at)
+			report = differs + fmt.Sprintf("%s\nKubernetes:%s\nours:%s\n%s", indent(rest), indent(c.kubernetes.history), indent(c.ours.history), at)
 		}
 	}
 	return nil, unexplained, report
