@@ -102,12 +102,16 @@ func (c ticks) checkHistory(deleted map[types.UID]bool) error {
 
 // runsOnce: no run starts twice, and lastScheduleTime never goes back.
 func runsOnce(before, after Snapshot) error {
+	cronJob := before.Workload.(*batchv1.CronJob)
+	was, is := cronJob.Status.LastScheduleTime, after.Workload.(*batchv1.CronJob).Status.LastScheduleTime
 	for _, j := range newJobs(before, after) {
-		if _, err := before.Server.Get(plan.RefTo(recordOf(j))); err == nil {
+		// Replace can delete a run before the status reports it, and an edited schedule can return to it.
+		isReported := was != nil && !runOf(j).After(was.Time)
+		mayRepeat := cronJob.Spec.ConcurrencyPolicy == batchv1.ReplaceConcurrent && cronJob.Generation > 1 && !isReported
+		if _, err := before.Server.Get(plan.RefTo(recordOf(j))); err == nil && !mayRepeat {
 			return fmt.Errorf("the run of %s starts a second time", runOf(j))
 		}
 	}
-	was, is := before.Workload.(*batchv1.CronJob).Status.LastScheduleTime, after.Workload.(*batchv1.CronJob).Status.LastScheduleTime
 	if was != nil && (is == nil || is.Before(was)) {
 		return fmt.Errorf("lastScheduleTime goes back from %s to %s", was, is)
 	}

@@ -46,3 +46,32 @@ func TestFinishedJobsWaitOnlyForARunningJob(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnEditMayRepeatAnUnreportedRun(t *testing.T) {
+	for name, test := range map[string]struct {
+		policy     batchv1.ConcurrencyPolicy
+		generation int64
+		reported   *metav1.Time
+		mayRepeat  bool
+	}{
+		"an edit":        {policy: batchv1.ReplaceConcurrent, generation: 2, mayRepeat: true},
+		"no Replace":     {policy: batchv1.AllowConcurrent, generation: 2},
+		"no edit":        {policy: batchv1.ReplaceConcurrent, generation: 1},
+		"a reported run": {policy: batchv1.ReplaceConcurrent, generation: 2, reported: &metav1.Time{Time: plantest.Epoch}},
+	} {
+		subject := plantest.CronJobs()
+		tick := subject.Start[0].(*batchv1.CronJob)
+		tick.UID, tick.Status.LastScheduleTime = "tick", test.reported
+		run := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{
+			Namespace: tick.Namespace, Name: "tick-29539440",
+			Annotations:     map[string]string{batchv1.CronJobScheduledTimestampAnnotation: "2026-03-01T12:00:00Z"},
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(tick, batchv1.SchemeGroupVersion.WithKind("CronJob"))},
+		}}
+		records := subject.Record(plantest.NewSnapshot(nil, tick, run))
+		tick.Generation, tick.Spec.ConcurrencyPolicy = test.generation, test.policy
+		err := subject.StaleStep(plantest.NewSnapshot(nil, tick, records...), plantest.NewSnapshot(nil, tick, run))
+		if (err == nil) != test.mayRepeat {
+			t.Errorf("%s: the error is %v", name, err)
+		}
+	}
+}
