@@ -35,7 +35,7 @@ func (p pendingPod) whyNoVolumeThere(o obstacle) finding.Finding {
 			Culprit: plan.RefTo(claim),
 			Fixes:   fix.Look("", "get pv").Then(fix.Look(p.Namespace, "describe pvc %s", name)),
 		}
-		if volume := p.Cluster.Scheduling().VolumeFor(claim, nil); volume != nil {
+		if volume := p.Cluster.Scheduling().VolumeFor(claim, nil); volume != nil && affinityOf(volume) != "" {
 			found.Add("the nodeAffinity of volume %s requires %s", volume.Name, affinityOf(volume))
 		}
 		return found
