@@ -499,6 +499,13 @@ func TestPreview(t *testing.T) {
 		}, args: "preview deploy/checkout --restart"},
 		{name: "a StatefulSet", manifests: database, args: "preview sts/db --restart"},
 		{name: "a StatefulSet whose broken pod stays", manifests: database, disturb: breakDatabase, args: "preview sts/db --image pg=postgres:16"},
+		{
+			name: "a broken pod with a claim under OnDelete",
+			manifests: strings.Replace(database, "name: pg,", "name: pg, readinessProbe: {httpGet: {port: 80}},", 1) +
+				"  updateStrategy: {type: OnDelete}" + volumes,
+			disturb: func(c *sim.Cluster) { _ = c.SetPodReady("default", "db-1", false) },
+			args:    "preview sts/db --image pg=postgres:16.1",
+		},
 		{name: "a StatefulSet whose new pods may work", manifests: database, disturb: breakDatabase, args: "preview -f testdata/postgres.yaml"},
 		{name: "fewer pods for a full quota", manifests: checkout + "---" + quota, disturb: func(c *sim.Cluster) {
 			_ = sim.Edit(c, "", "checkout", func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(8)) })

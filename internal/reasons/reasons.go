@@ -55,8 +55,9 @@ func All() []Reason { return slices.Sorted(maps.Keys(catalog)) }
 
 // These steps keep data. They come before the deletion in a fix, because people act while they read.
 const (
-	checkClaims  = "First check each PVC that you need: it must not be terminating, and must have no pod in its ownerReferences."
-	retainClaims = "If a PVC is terminating, first set the reclaim policy of its volume to Retain. " +
-		"To keep the PVCs of a StatefulSet, set both fields of its persistentVolumeClaimRetentionPolicy to Retain, " +
+	retainVolumes = "First set the reclaim policy of each volume with data to Retain."
+	checkClaims   = retainVolumes + " Check that no PVC is terminating, and that none has a pod in its ownerReferences."
+	retainClaims  = retainVolumes + " To keep the PVCs of a StatefulSet too, keep its namespace, " +
+		"and set both fields of its persistentVolumeClaimRetentionPolicy to Retain, " +
 		"in the cluster and in the manifest. Also remove the StatefulSet and its pods from the ownerReferences of the PVCs."
 )

@@ -191,6 +191,8 @@ func TestTerminatingClaimOfDeletedSet(t *testing.T) {
 		"":                           {loss},
 		forcedSet(""):                {loss, safeStep},
 		setWith("serviceName: new,"): {safeStep},
+
+		setWith("replicas: 2, podManagementPolicy: Parallel,"): {safeStep, "bind the volume again", "--cascade=orphan"},
 	} {
 		change := forecast.Change{Manifests: manifestsOf(t, manifest+other), Previous: manifestsOf(t, base), ApplyWith: "flux"}
 		report, err := forecast.Preview(snapshot.New(running.Now(), all...), change, forecast.Options{})

@@ -52,6 +52,7 @@ func fixForImmutable(observed *snapshot.Cluster, step *release.Step) string {
 func replaceSet(observed *snapshot.Cluster, next, old *appsv1.StatefulSet) string {
 	safeSteps := keepReplicasFirst(next, old)
 	if canAdoptPods(next, old) {
+		safeSteps = append(retainVolumesFirst(observed, old), safeSteps...) // a rollout may follow
 		return keepOrDelete(safeSteps, "the StatefulSet with --cascade=orphan") + " The new StatefulSet adopts the running pods."
 	}
 	return keepOrDelete(append(retainFirst(observed, old), safeSteps...), "the object") + lossOf(old)

@@ -97,10 +97,7 @@ func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
 	if !isSet {
 		return nil
 	}
-	if terminating := terminatingClaims(observed, set); len(terminating) > 0 {
-		steps = append(steps, "Make sure that the volume of each terminating PVC ("+words.Some(terminating)+
-			") has the reclaim policy Retain, because such a PVC is deleted when no pod uses it.")
-	}
+	steps = retainVolumesFirst(observed, set)
 	owned := ownedClaims(observed, set)
 	if !deletesClaims(set) && len(owned) == 0 {
 		return steps
@@ -162,6 +159,17 @@ func terminatingClaims(observed *snapshot.Cluster, set *appsv1.StatefulSet) (nam
 	}
 	slices.Sort(names)
 	return names
+}
+
+// retainVolumesFirst returns the step that keeps the data of terminating claims, if there are any.
+func retainVolumesFirst(observed *snapshot.Cluster, set *appsv1.StatefulSet) []string {
+	terminating := terminatingClaims(observed, set)
+	if len(terminating) == 0 {
+		return nil
+	}
+	return []string{"Make sure that the volume of each terminating PVC (" + words.Some(terminating) +
+		") has the reclaim policy Retain, because such a PVC is deleted when no pod uses it. " +
+		"The next pod lacks that data until you bind the volume again."}
 }
 
 // keepReplicasFirst returns the steps that keep a new StatefulSet from removing pods. With --base,

@@ -47,9 +47,22 @@ func checkEnd(m *apply.Rollout) (found finding.List) {
 		f := found.Add(finding.Warning, m.End.Reason, m.Ref, "%s", words.Diagnosis(m.End))
 		f.Fix = "Nothing, if the pods lose this label when their work ends. The forecast cannot tell when that is."
 	case !m.IsDone():
-		found.Add(finding.Failure, cmp.Or(m.End.Reason, reasons.RolloutIncomplete), m.Ref, "%s. %s", hangs(m), words.Cause(m.End))
+		f := found.Add(finding.Failure, cmp.Or(m.End.Reason, reasons.RolloutIncomplete), m.Ref, "%s. %s", hangs(m), words.Cause(m.End))
+		if entry, _ := reasons.Find(reasons.ManualActionRequired); asksToDeletePodWithClaims(m) && f.Fix != entry.Fix {
+			f.Fix += " " + entry.Fix
+		}
 	}
 	return found
+}
+
+// asksToDeletePodWithClaims reports whether the diagnosis needs the steps that keep data. It can
+// lack its own warning, because the simulation corrects owners of claims that Kubernetes does not.
+func asksToDeletePodWithClaims(m *apply.Rollout) bool {
+	set, isSet := m.Desired.(*appsv1.StatefulSet)
+	if !isSet || len(set.Spec.VolumeClaimTemplates) == 0 || !objects.WorkloadOf(set).IsOnDelete {
+		return false
+	}
+	return len(m.End.Remedies) > 0 && slices.Contains(m.End.Remedies[0].Command, "delete")
 }
 
 // checkDeadline finds a rollout that ends, but only after its progress deadline.
