@@ -155,3 +155,26 @@ func TestInputsOfAChange(t *testing.T) {
 		}
 	}
 }
+
+// If a release has only custom resources, a deletion makes preview read the claims, if the user may.
+func TestClaimsOfCustomResources(t *testing.T) {
+	const old = "{apiVersion: example.com/v1, kind: Database, metadata: {name: db}}"
+	const claims = `{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "status": {"phase": "Bound"},
+		"metadata": {"name": "data", "namespace": "default",
+			"ownerReferences": [{"apiVersion": "example.com/v1", "kind": "Database", "name": "db", "uid": "1"}]}}`
+	lastRelease := filepath.Join(write(t, map[string]string{"old.yaml": "---\n" + old}), "old.yaml")
+	for mayList, want := range map[bool]int{true: exitFound, false: exitOK} {
+		r := &recorder{answer: func(call string, _ []byte) (bool, string, error) {
+			listsClaims := strings.Contains(call, "persistentvolumeclaims")
+			if !mayList {
+				return listsClaims, "", errors.New(`User "jane" cannot list resource "persistentvolumeclaims"`)
+			}
+			return listsClaims, claims, nil
+		}}
+		status, output := r.preview("---\n"+strings.Replace(old, "db", "renamed", 1),
+			"-ndefault", "--last-release", lastRelease, "--apply-with=helm", "--fail-on=DataDeleted")
+		if status != want || !strings.Contains(output, "deleting objects that were not simulated: Database db") {
+			t.Errorf("exit %d, want %d\n%s", status, want, output)
+		}
+	}
+}

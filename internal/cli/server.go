@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/kubeplan/kubeplan/internal/cli/kubectl"
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/manifest"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
@@ -35,6 +36,14 @@ func (p program) askServer(o previewOptions, c *change) error {
 	for _, namespace := range namespaces {
 		if needed[namespace] != 0 {
 			queries = append(queries, o.In(namespace).NamespaceQueries(o.use, "--show-managed-fields")...)
+		}
+	}
+	for _, namespace := range c.namespacesWithDeletions() {
+		// A custom resource can own PVCs, also through a StatefulSet. This query may fail: the
+		// report names a pruned resource as not checked in any case.
+		if namespace != "" && needed[namespace] == 0 {
+			args := o.In(namespace).NamespacedArgs("get", "persistentvolumeclaims,statefulsets.apps", "-o", "json")
+			queries = append(queries, &kubectl.Query{Args: args})
 		}
 	}
 	queries = append(queries, o.ClusterQueries(o.use, namespaces)...)
@@ -67,6 +76,22 @@ func (p program) askServer(o previewOptions, c *change) error {
 		}
 	}
 	return c.record(attempts, p.dryRunner(o))
+}
+
+// namespacesWithDeletions returns the namespaces in which the tool may delete a custom resource, as
+// far as the manifests show.
+func (c *change) namespacesWithDeletions() (namespaces []string) {
+	r, err := c.release(func(plan.Ref) plan.Object { return nil })
+	if err != nil {
+		return nil // askServer reports it
+	}
+	mayBeRecreated := func(step *release.Step) bool { return step.IsRecreated || step.IsForced }
+	for _, step := range slices.Concat(r.Dropped, generic.Filter(r.Steps, mayBeRecreated)) {
+		if kinds.IsCustom(step.Ref) {
+			namespaces = append(namespaces, step.Ref.Namespace)
+		}
+	}
+	return generic.Distinct(namespaces)
 }
 
 // ownObjects returns the query for those objects of a change that no list has in full.

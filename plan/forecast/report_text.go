@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
@@ -142,10 +143,13 @@ func (r *Report) verdict() string { return r.verdictWith(func(*Forecast) bool { 
 // verdictWith mentions the downtime of only some workloads.
 func (r *Report) verdictWith(isMentioned func(*Forecast) bool) string {
 	changed, _ := r.split()
+	deleted := generic.Filter(r.Removed, kinds.IsWorkload)
 	scope := "no pod changes"
 	switch {
 	case len(changed) > 0:
 		scope = "pods change in " + text.Count(len(changed), "workload")
+	case len(deleted) > 0:
+		scope = "the change deletes " + text.Count(len(deleted), "workload")
 	case len(r.unchecked) > 0:
 		scope = "no finding in what was checked"
 		if r.Worst() != "" {

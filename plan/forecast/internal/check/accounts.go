@@ -22,9 +22,9 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
 
-// Each object that a change writes is simulated, checked, or named as not checked. The last group
-// is not a list of kinds: it is what is left when the checks have said what they have looked at. Of
-// an object that counts as checked, each changed field is read by a check, or named.
+// Each object that a change writes or deletes is simulated, checked, or named as not checked. The
+// last group is not a list of kinds: it is what is left when the checks have said what they have
+// looked at. Of an object that counts as checked, each changed field is read by a check, or named.
 
 // edit is what a change does to an existing object.
 type edit struct {
@@ -142,7 +142,24 @@ func (p *change) accountFor(found finding.List) (unchecked []plan.Ref, notes fin
 	if len(whole) > 0 {
 		notes.NotChecked("the effect of new or changed objects that were not simulated: %s", byKind(whole, fields))
 	}
-	return unchecked, notes
+	deleted := p.uncheckedDeletions()
+	if len(deleted) > 0 {
+		notes.NotChecked("the effect of deleting objects that were not simulated: %s", byKind(deleted, nil))
+	}
+	return generic.Distinct(append(unchecked, deleted...)), notes
+}
+
+// uncheckedDeletions returns the deleted objects whose effect no simulation shows. An operator can
+// delete pods and data that have no ownerReference, and a storage driver can delete a disk.
+func (p *change) uncheckedDeletions() (refs []plan.Ref) {
+	for _, step := range p.deletions() {
+		isSimulated := world.IsStored(step.Ref) && step.Ref.Kind != "PersistentVolume"
+		isRoutine := step.IsRecreated && (step.IsNew() || step.WasHook()) // each release replaces its hooks
+		if !isSimulated && !isRoutine {
+			refs = append(refs, step.Ref)
+		}
+	}
+	return generic.Distinct(refs)
 }
 
 // byKind names all objects, with their fields, as in "Role a, b; Service a (spec.type ...)".

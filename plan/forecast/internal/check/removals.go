@@ -6,6 +6,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/input/release"
 	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -59,6 +60,62 @@ func checkRemovals(p *change) (found finding.List) {
 	return found
 }
 
+// deletions returns the steps whose objects the tool deletes, for good or to create them again.
+func (p *change) deletions() []*release.Step {
+	steps := slices.Concat(p.Recreated, generic.Filter(p.Release.Steps, p.recreatesCustomResource))
+	if p.IsToolNamed {
+		steps = append(steps, p.Release.Dropped...)
+	}
+	return steps
+}
+
+// recreatesCustomResource finds what Recreated lacks, because custom resources are not simulated.
+// Only a dry run shows that a forced update is invalid.
+func (p *change) recreatesCustomResource(step *release.Step) bool {
+	if !kinds.IsCustom(step.Ref) || step.Phase == release.Skipped || p.IsRefused(step) {
+		return false
+	}
+	refusal, isRefused := p.Refused[release.Key(step.Ref)]
+	isImmutable := isRefused && reasonOfRefusal(step, refusal) == reasons.FieldImmutable
+	return step.IsRecreated || step.IsForced && isImmutable
+}
+
+// checkOwnedClaims finds the claims that the garbage collector deletes with an object of any kind.
+func checkOwnedClaims(p *change) (found finding.List) {
+	for _, step := range p.deletions() {
+		if _, isSet := step.Live.(*appsv1.StatefulSet); isSet {
+			continue // checkRemovedSet also reads the retention policy
+		}
+		byReason := map[reasons.Reason][]*corev1.PersistentVolumeClaim{}
+		for _, claim := range p.collected[release.Key(step.Ref)] {
+			for _, f := range p.checkRemovedClaim(claim) {
+				byReason[f.Reason] = append(byReason[f.Reason], claim)
+			}
+		}
+		report := func(reason reasons.Reason, fateOfData string) {
+			if claims := byReason[reason]; claims != nil {
+				found.Add(finding.Warning, reason, step.Ref, "the change deletes the %s and the PVCs that it owns: %s. %s%s",
+					step.Ref.Kind, words.Some(sortedNames(claims)), fateOfData, assumptionAbout(step))
+			}
+		}
+		report(reasons.DataDeleted, "The data is deleted too, unless the reclaim policy of the volume is Retain")
+		report(reasons.DataLeftBehind, "The data stays in released PersistentVolumes")
+	}
+	return found.WithFix("Keep the object and its name. Do not make it a hook, and do not force its replacement.")
+}
+
+// assumptionAbout names what could still keep the claims of a deleted owner. A few operators remove
+// their ownerReferences in a finalizer. Most do not, so a finalizer is no reason to be silent.
+func assumptionAbout(owner *release.Step) string {
+	switch {
+	case owner.Live == nil:
+		return ". The input lacks the " + owner.Ref.Kind + ", so the forecast assumes that no annotation or finalizer keeps the PVCs"
+	case len(owner.Live.GetFinalizers()) > 0:
+		return ". The forecast assumes that the finalizer of the " + owner.Ref.Kind + " does not keep the PVCs"
+	}
+	return ""
+}
+
 // checkRecreated finds a claim that the tool deletes in order to create it again.
 func checkRecreated(p *change) (found finding.List) {
 	const fix = "Update the PVC in place. Do not make it a hook, and do not force its replacement."
@@ -83,7 +140,7 @@ func checkRecreated(p *change) (found finding.List) {
 }
 
 func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
-	owned, terminating := ownedClaims(p.Observed, set), terminatingClaims(p.Observed, set)
+	owned, terminating := sortedNames(p.collected[world.KeyOf(set)]), terminatingClaims(p.Observed, set)
 	running := text.Count(len(slices.DeleteFunc(objects.OfType[*corev1.Pod](p.Observed.Below(set)), pods.IsFinished)), "pod")
 	successor := ""
 	for _, m := range p.Rollouts {

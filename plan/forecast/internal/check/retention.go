@@ -7,18 +7,15 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
-	"github.com/kubeplan/kubeplan/internal/planner/owners"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/apply"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/forecast/internal/words"
+	"github.com/kubeplan/kubeplan/plan/forecast/internal/world"
 	"github.com/kubeplan/kubeplan/plan/snapshot"
 )
 
@@ -98,7 +95,8 @@ func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
 		return nil
 	}
 	steps = retainVolumesFirst(observed, set)
-	owned := ownedClaims(observed, set)
+	// The garbage collector deletes these claims, whatever the policy says now.
+	owned := sortedNames(collectedClaims(observed, set.Namespace, plan.RefTo(set))[world.KeyOf(set)])
 	if !deletesClaims(set) && len(owned) == 0 {
 		return steps
 	}
@@ -116,30 +114,6 @@ func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
 	}
 	return append(steps, "Remove the StatefulSet and its pods from the ownerReferences of each PVC that still names them"+
 		onlyIf(len(owned) > 0, " (check "+words.Some(owned)+")")+". Otherwise the PVCs and their data are deleted with the StatefulSet.")
-}
-
-// ownedClaims names the claims that have no owner but a StatefulSet and its pods. The garbage
-// collector deletes them with the StatefulSet, whatever the policy says now. Ephemeral volumes are
-// left out, because they are meant to be deleted with their pods.
-func ownedClaims(observed *snapshot.Cluster, set *appsv1.StatefulSet) (names []string) {
-	isDeleted, isEphemeral := map[types.UID]bool{owners.IDOf(set): true}, map[string]bool{}
-	for _, pod := range objects.OfType[*corev1.Pod](observed.Below(set)) {
-		isDeleted[owners.IDOf(pod)] = true
-		for _, volume := range pod.Spec.Volumes {
-			if volume.Ephemeral != nil {
-				isEphemeral[pods.ClaimName(pod, volume)] = true
-			}
-		}
-	}
-	stays := func(owner metav1.OwnerReference) bool { return !isDeleted[owners.ID(owner.UID, owner.Name)] }
-	for _, claim := range objects.List[*corev1.PersistentVolumeClaim](observed, set.Namespace) {
-		losesAllOwners := len(claim.OwnerReferences) > 0 && !slices.ContainsFunc(claim.OwnerReferences, stays)
-		if losesAllOwners && !isEphemeral[claim.Name] {
-			names = append(names, claim.Name)
-		}
-	}
-	slices.Sort(names)
-	return names
 }
 
 // terminatingClaims names the deleted claims that the pods of a StatefulSet still use.
