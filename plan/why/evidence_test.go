@@ -130,6 +130,14 @@ func evidenceCases() map[string]evidenceCase {
     {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [n2]}]}]}}}`, 1)
 	const bluePool = `{apiVersion: v1, kind: Namespace, metadata: {name: shop, annotations: {openshift.io/node-selector: pool=blue}}}`
 	return map[string]evidenceCase{
+		"a peer that is created later": {
+			objects: []string{
+				strings.Replace(workloadYAML("StatefulSet", 2, ""), "selector:", "serviceName: web, selector:", 1),
+				strings.Replace(podYAML("web-0", "n1", 30, crashing(1, "")), "ReplicaSet", "StatefulSet", 1),
+			},
+			log:  "lookup web-1.web.shop.svc: no such host",
+			says: "web-1 does not exist, because podManagementPolicy OrderedReady",
+		},
 		"the last run has succeeded":          {objects: []string{cronJob(1, 4)}, says: "^Done"},
 		"one run is lost":                     {objects: []string{cronJob(1, 9)}, says: "^On its way.*no run has succeeded for 9m"},
 		"many runs are lost":                  {objects: []string{cronJob(1, 59)}, says: "(?s)^Stuck.*Replace"},
