@@ -51,7 +51,7 @@ func (s Scope) checkEdits(histories int) error {
 	}
 	s.Budget.Edits-- // one is left for the edit that is tried
 	s.searchUntil(histories, func(server apiserver.Server) bool {
-		pending = slices.DeleteFunc(pending, func(trial *editTrial) bool { return trial.try(server) })
+		pending = slices.DeleteFunc(pending, func(trial *editTrial) bool { return trial.try(server, s.Start[0]) })
 		return len(pending) == 0
 	})
 	var errs []error
@@ -76,8 +76,8 @@ type editTrial struct {
 }
 
 // try applies the edit to a copy of the server, and reports whether it is stored.
-func (e *editTrial) try(server apiserver.Server) bool {
-	for _, current := range e.targets(server) {
+func (e *editTrial) try(server apiserver.Server, workload plan.Object) bool {
+	for _, current := range e.targets(server, workload) {
 		e.hasTarget = true
 		edited, after := e.tryOn(current), server
 		if equality.Semantic.DeepEqual(current, edited) {

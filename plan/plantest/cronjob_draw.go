@@ -75,7 +75,7 @@ func drawCronJob(t *rapid.T) Snapshot {
 			continue
 		}
 		// The next run of an interval may be later in this minute, and its Job cannot exist yet.
-		if strings.HasPrefix(c.Spec.Schedule, "@every ") && j.Name == jobOf(Epoch) {
+		if strings.HasPrefix(c.Spec.Schedule, "@every ") && j.Name == jobOf(c, Epoch) {
 			continue
 		}
 		others = append(others, j)
@@ -95,7 +95,7 @@ func drawCronJob(t *rapid.T) Snapshot {
 func drawTick(t *rapid.T, i int, c *batchv1.CronJob, owner metav1.OwnerReference) *batchv1.Job {
 	j := &batchv1.Job{ObjectMeta: DrawMetadata(t, fmt.Sprintf("by-hand-%d", i), owner, map[string]string{"app": "tick"}), Spec: *c.Spec.JobTemplate.Spec.DeepCopy()}
 	if run := Past(t, "run").UTC().Truncate(time.Minute); !Rarely(t, "by hand", 6) {
-		j.Name = jobOf(run)
+		j.Name = jobOf(c, run)
 		j.Annotations = map[string]string{batchv1.CronJobScheduledTimestampAnnotation: run.Format(time.RFC3339)}
 	}
 	if rapid.Bool().Draw(t, "started") {

@@ -81,7 +81,7 @@ func (c ticks) checkStart(result workloads.Result) error {
 		created = append(created, obj.GetName())
 	}
 	if c.startsNow() {
-		want = []string{jobOf(c.run)}
+		want = []string{jobOf(c.cronJob, c.run)}
 	}
 	if !slices.Equal(created, want) {
 		return fmt.Errorf("the plan creates %q, not %q", created, want)
@@ -194,7 +194,7 @@ func cronJobGoal(s Snapshot) error {
 // isRunNameTaken reports whether the Job of another owner has the name for a run at this instant.
 // The planner wakes for the run, and can then only wait.
 func isRunNameTaken(s Snapshot) bool {
-	j, err := s.Server.Get(plan.Ref{Kind: "Job", Namespace: s.Workload.GetNamespace(), Name: jobOf(s.Now)})
+	j, err := s.Server.Get(plan.Ref{Kind: "Job", Namespace: s.Workload.GetNamespace(), Name: jobOf(s.Workload, s.Now)})
 	return err == nil && !isControlledBy(j, s.Workload)
 }
 

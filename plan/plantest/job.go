@@ -46,7 +46,7 @@ func Jobs() Subject {
 			EditOf("kubectl patch job train -p '{\"spec\":{\"suspend\":false}}'", "train", func(j *batchv1.Job) { j.Spec.Suspend = new(false) }),
 		},
 		Finish: true,
-	}
+	}.withSecondLook()
 }
 
 func invalidJobs() map[string]func(*Snapshot) {

@@ -407,6 +407,8 @@ func jobGoal(s Snapshot) error {
 		return fmt.Errorf("%d active pods will not be counted", count.unprotected)
 	case hasCondition(count.job, batchv1.JobSuspended) != *count.job.Spec.Suspend:
 		return fmt.Errorf("spec.suspend is %t, and the condition Suspended says otherwise", *count.job.Spec.Suspend)
+	case len(count.active) == 0 && *count.job.Spec.Parallelism == 0 && !*count.job.Spec.Suspend:
+		return errors.New("spec.parallelism is 0, so the Job cannot finish: if that is intended, let your Goal accept it")
 	case len(count.active) != count.desired() || len(count.active) == 0 && !*count.job.Spec.Suspend:
 		return fmt.Errorf("the number of active pods is %d, and %s", len(count.active), count.describeDesired())
 	case int(status.Active) != len(count.active):

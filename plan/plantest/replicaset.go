@@ -58,7 +58,7 @@ func ReplicaSets() Subject {
 			EditOf("kubectl scale rs web --replicas 3", "web", func(rs *appsv1.ReplicaSet) { rs.Spec.Replicas = new(int32(3)) }),
 			EditOf("kubectl scale rs web --replicas 1", "web", func(rs *appsv1.ReplicaSet) { rs.Spec.Replicas = new(int32(1)) }),
 		},
-	}
+	}.withSecondLook()
 }
 
 // replicaSetPods are the pods of a ReplicaSet, counted in the plainest way.

@@ -96,7 +96,7 @@ func (h *history) size() []int {
 
 // replay takes the steps that are possible from the first state, and then settles.
 func (h *history) replay(steps []step, settleSteps int) *history {
-	again := &history{model: h.model, first: h.first, at: h.first, isDrawn: h.isDrawn}
+	again := &history{model: h.model, first: h.first, at: h.first}
 	again.checkState()
 	nextPossible := func(events []event) int {
 		found := -1

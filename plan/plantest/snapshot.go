@@ -30,6 +30,10 @@ type Snapshot struct {
 	// uncounted are pods whose creation has arrived after their host had given it up. Their
 	// controller has not counted them yet, so no other controller can know of them.
 	uncounted []plan.Ref
+	// stored is the workload as the outermost wrapper has got it. It is nil without a wrapper.
+	stored plan.Object
+	// hadSubtleEdit says that an edit may have changed more of a template than its first image.
+	hadSubtleEdit bool
 
 	isEdited  bool // a rule has applied one of the Edits to the drawn snapshot
 	isOfTurn  bool // a host has planned it, so nobody changes its objects in place

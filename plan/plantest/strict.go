@@ -46,10 +46,10 @@ func Strict(s Subject) Subject {
 		s.Order = both(s.Order, s.unlessWrapped(named("Deadline", deploymentDeadline)))
 	case *appsv1.DaemonSet:
 		s.Order, midway = named("UpdateOrder", daemonSetOrder), drawDaemonSetUpdate
-		s.Formulas = both(s.Formulas, named("FinishedPods", finishedDaemonPods))
+		s.Formulas = both(s.Formulas, lookingTwice(named("FinishedPods", finishedDaemonPods)))
 	case *appsv1.StatefulSet:
 		s.Order, midway = statefulSetOrder, drawStatefulSetUpdate
-		s.Formulas = both(statefulSetStatus, statefulSetBounds) // the plain Formulas have a part of the order
+		s.Formulas = lookingTwice(both(statefulSetStatus, statefulSetBounds)) // the plain Formulas have a part of the order
 	case *batchv1.Job:
 		s.Order, midway = named("Pace", jobOrder), drawRunningJob
 		s.Order = both(s.Order, s.unlessWrapped(named("BackoffLimit", jobGivesUp)))
@@ -61,7 +61,7 @@ func Strict(s Subject) Subject {
 		panic(fmt.Sprintf("plantest: Strict needs the Subject of a built-in kind, and Start[0] is %T: "+
 			"for your own kind, set Subject.Order", workload))
 	}
-	s.Retries = true
+	s.Order, s.Retries = lookingTwice(s.Order), true
 	draw := s.Draw
 	s.Draw = func(t *rapid.T) Snapshot {
 		at := draw(t)
