@@ -86,6 +86,9 @@ func (s Subject) checkPlansEnd(t *rapid.T) {
 	}
 }
 
+const missedWork = "%s, but time alone brings work, so no host would do it in time: set Result.Wake, with plan.Earliest. " +
+	"Already at %s the plan is\n%s\n%#v"
+
 // checkWake goes from rest to rest by the wake-ups. Before a wake-up the plan stays empty, to the
 // last nanosecond. At the wake-up there is work, unless the kind says that it may have none. An
 // edit may also switch on a wrapper that drops the work.
@@ -106,8 +109,7 @@ func (s Subject) checkWake(t *rapid.T) {
 			early := at
 			early.Now = later
 			if plan := s.mustPlan(t, early); !plan.Empty() {
-				t.Fatalf("%s, but time alone brings work, so no host would do it in time: set Result.Wake, with plan.Earliest. "+
-					"Already at %s the plan is\n%s\n%#v", tellWake(result.Wake), s.tellTime(early), text(plan), at)
+				t.Fatalf(missedWork, tellWake(result.Wake), s.tellTime(early), text(plan), at)
 			}
 		}
 		if result.Wake.IsZero() {

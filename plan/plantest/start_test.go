@@ -1,9 +1,11 @@
 package plantest_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -104,4 +106,25 @@ func TestRulesForAUserHideNoBug(t *testing.T) {
 			t.Errorf("got %v, want %q", found, want)
 		}
 	}
+}
+
+// renamed has the workload shop/cart, and an edit that relies on its annotations.
+func renamed(change func(plan.Object, *workloads.Result) error) plantest.Subject {
+	s := switchedByAnEdit(plantest.CronJobs(), change)
+	s.Start[0].(*batchv1.CronJob).ObjectMeta = metav1.ObjectMeta{Namespace: "shop", Name: "cart", Annotations: map[string]string{"on": ""}}
+	s.Edits = []plantest.Edit{plantest.EditOf("switch on", "cart", func(c *batchv1.CronJob) { c.Annotations["on"] = "true" })}
+	return s
+}
+
+func TestAForgottenWakeIsFoundUnderAnyName(t *testing.T) {
+	subject := renamed(func(_ plan.Object, r *workloads.Result) error { r.Wake = time.Time{}; return nil })
+	if failure := failureOf(ruleOf(subject, "wake-ups are exact"), 100); !strings.Contains(failure, "sets no Wake") {
+		t.Errorf("the failure is %q", failure)
+	}
+}
+
+func TestAWrapperMayRefuseAWorkloadOfAnotherName(t *testing.T) {
+	withFewerChecks(t, 20)
+	plantest.CheckRules(t, renamed(func(plan.Object, *workloads.Result) error { return errors.New("it has no ConfigMap") }))
+	plantest.CheckRules(t, renamed(func(plan.Object, *workloads.Result) error { panic("it has no second container") }))
 }

@@ -1,0 +1,70 @@
+package plantest
+
+import (
+	"errors"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"pgregory.net/rapid"
+
+	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/host"
+)
+
+// checkWakeAfterOwnEdits gives a drawn workload the user's edits of Start[0], even if that has
+// another name. A correct wrapper may then miss its ConfigMap or its container. So an error, a panic
+// and plans without an end are no failure here. Only work that comes without a wake-up is one.
+func (s Subject) checkWakeAfterOwnEdits(t *rapid.T) {
+	if s.wrapped == nil || !slices.ContainsFunc(s.Edits, s.isOwnEdit) {
+		return
+	}
+	at := s.Draw(t)
+	edits := generic.Filter(s.Edits, func(e Edit) bool { return s.isOwnEdit(e) && rapid.Bool().Draw(t, "edit") })
+	if catchPanic(func() error { return s.editAndRest(&at, edits) }) != nil {
+		return
+	}
+	atRest := s.tryPlan(at)
+	if atRest.err != nil || !atRest.Empty() {
+		return
+	}
+	early := at
+	for _, early.Now = range drawQuiet(t, at.Now, atRest.Wake) {
+		if got := s.tryPlan(early); got.err == nil && !got.Empty() {
+			t.Fatalf(missedWork, tellWake(atRest.Wake), s.tellTime(early), text(got.Result), at)
+		}
+	}
+}
+
+// isOwnEdit reports whether the user has written an edit for the workload of Start.
+func (s Subject) isOwnEdit(e Edit) bool {
+	return len(s.Start) > 0 && e.Object.Kind == plan.KindOf(s.Start[0]).Kind && e.Object.Name == s.Start[0].GetName() && !e.isBuiltIn()
+}
+
+// editAndRest edits the workload, and carries out plans until one is empty.
+func (s Subject) editAndRest(at *Snapshot, edits []Edit) error {
+	for _, edit := range edits {
+		withMaps := generic.DeepCopy(at.Workload) // an edit may rely on those of Start
+		withMaps.SetLabels(labels.Merge(withMaps.GetLabels(), nil))
+		withMaps.SetAnnotations(labels.Merge(withMaps.GetAnnotations(), nil))
+		*at = s.afterEdit(*at, at.Workload, edit.tryOn(withMaps))
+	}
+	*at = s.wrapped.afterItsObjects(*at)
+	var w host.Workload
+	for range s.Rounds {
+		turn := &turn{view: view{server: at.Server}, plan: guarded(s.Kind(at.Policy)), workload: plan.RefTo(at.Workload), now: *at}
+		turn.run(&w)
+		*at = turn.now
+		at.Undone, at.Memory = w.Undone, w.Memory
+		if err := turn.problem(); err != nil || turn.requests == 0 {
+			return err
+		}
+	}
+	return errors.New("the plans do not end")
+}
+
+func (s Subject) tryPlan(at Snapshot) outcome {
+	kind := s.Kind(at.Policy)
+	kind.Plan = guarded(kind)
+	return outcomeOf(kind, at.Workload, at.observed())
+}
