@@ -1,11 +1,8 @@
 package pods
 
 import (
-	"slices"
-
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 )
@@ -16,13 +13,12 @@ import (
 func OwnedClaim(
 	pod *corev1.Pod, sts *appsv1.StatefulSet, find func(name string) *corev1.PersistentVolumeClaim,
 ) (owned *corev1.PersistentVolumeClaim, isKnown bool) {
-	isPod := func(owner metav1.OwnerReference) bool { return owners.RefersTo(owner, pod) }
 	isKnown = true
 	for i := range sts.Spec.VolumeClaimTemplates {
 		claim := find(sts.Spec.VolumeClaimTemplates[i].Name + "-" + pod.Name)
 		if claim == nil {
 			isKnown = false
-		} else if slices.ContainsFunc(claim.OwnerReferences, isPod) {
+		} else if owners.BelongsTo(claim, pod) {
 			return claim, true
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -98,10 +97,9 @@ func (p Pod) ownedClaimWarnings() []string {
 				"because deleting that pod also deletes the PVC"}
 		}
 	}
-	isPod := func(owner metav1.OwnerReference) bool { return owners.RefersTo(owner, p.Pod) }
 	var owned []string
 	for _, claim := range p.claimsWithData() {
-		if claim.DeletionTimestamp == nil && slices.ContainsFunc(claim.OwnerReferences, isPod) {
+		if claim.DeletionTimestamp == nil && owners.BelongsTo(claim, p.Pod) {
 			owned = append(owned, claim.Name)
 		}
 	}
