@@ -76,28 +76,35 @@ func (k kind) takeOver(fromOurs, fromKubernetes plantest.Snapshot, order int) ([
 // over maps, and Go begins with the same key of a small map most of the time.
 const orders = 50
 
-// differs begins the report of a difference. Other reports are about an error or a broken rule.
-const differs = "what no row explains:"
+// mismatch is an error, a broken rule, or a difference that no row explains.
+type mismatch struct {
+	summary, report  string
+	isOnlyDifference bool // there is no error, and the planner breaks no rule
+}
 
 // check compares the two on a snapshot. It returns the rows that explain the difference, or else a
-// summary of what no row explains, and a report about it.
-func (k kind) check(t *testing.T, at snapshot, rows []*row) (explained []*row, unexplained, report string) {
+// mismatch.
+func (k kind) check(t *testing.T, at snapshot, rows []*row) (explained []*row, found *mismatch) {
 	for order := range orders {
 		c, err := k.compare(t, at, order)
 		if err != nil {
 			summary, _, _ := strings.Cut(err.Error(), "\n")
-			return nil, summary, fmt.Sprintf("%v\n%s", err, at)
+			return nil, &mismatch{summary: summary, report: fmt.Sprintf("%v\n%s", err, at)}
 		}
 		explained, rest := explain(rows, at, c)
 		if len(rest) == 0 {
-			return explained, "", ""
+			return explained, nil
 		}
 		if order == 0 {
-			unexplained = strings.Join(rest, "\n")
-			report = differs + fmt.Sprintf("%s\nKubernetes:%s\nours:%s\n%s", indent(rest), indent(c.kubernetes.history), indent(c.ours.history), at)
+			found = &mismatch{summary: strings.Join(rest, "\n"), report: c.report(at, rest), isOnlyDifference: true}
 		}
 	}
-	return nil, unexplained, report
+	return nil, found
+}
+
+func (c comparison) report(at snapshot, unexplained []string) string {
+	return fmt.Sprintf("what no row explains:%s\nKubernetes:%s\nours:%s\n%s",
+		indent(unexplained), indent(c.kubernetes.history), indent(c.ours.history), at)
 }
 
 func indent(lines []string) string { return "\n  " + strings.Join(lines, "\n  ") }
