@@ -4,11 +4,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -79,7 +82,7 @@ const orders = 50
 // mismatch is an error, a broken rule, or a difference that no row explains.
 type mismatch struct {
 	summary, report  string
-	isOnlyDifference bool // there is no error, and the planner breaks no rule
+	isOnlyDifference bool // there is no error, and the planner breaks no rule and loses no claim
 }
 
 // check compares the two on a snapshot. It returns the rows that explain the difference, or else a
@@ -98,8 +101,34 @@ func (k kind) check(t *testing.T, at snapshot, rows []*row) (explained []*row, f
 		if order == 0 {
 			found = &mismatch{summary: strings.Join(rest, "\n"), report: c.report(at, rest), isOnlyDifference: true}
 		}
+		if claim := c.lostClaim(rest); claim != "" && found.isOnlyDifference {
+			summary := "only the planner loses claim " + claim
+			found = &mismatch{summary: summary, report: summary + "\n" + c.report(at, rest)}
+		}
 	}
 	return nil, found
+}
+
+// lostClaim returns a claim of the unexplained lines that only the planner leaves to a pod, or "".
+// The rules of plantest see that only once the planner deletes the pod, or if the planner adds the
+// owner despite whenScaled: Retain. TestPeaks judges when a scale-down may take claims.
+func (c comparison) lostClaim(unexplained []string) string {
+	set, isStatefulSet := c.ours.Workload.(*appsv1.StatefulSet)
+	if !isStatefulSet {
+		return ""
+	}
+	isScaledAway := func(owner metav1.OwnerReference) bool {
+		return owner.Kind == "Pod" && isSurplus(set, owner.Name) && scaleDownDeletesClaims(set)
+	}
+	for _, claim := range generic.Filter(c.ours.List("PersistentVolumeClaim"), isLost) {
+		theirs, err := c.kubernetes.Server.Get(plan.RefTo(claim))
+		bothLose := err == nil && isLost(theirs)
+		namesClaim := func(line string) bool { return slices.Contains(strings.Fields(line), claim.GetName()) }
+		if !bothLose && !slices.ContainsFunc(claim.GetOwnerReferences(), isScaledAway) && slices.ContainsFunc(unexplained, namesClaim) {
+			return claim.GetName()
+		}
+	}
+	return ""
 }
 
 func (c comparison) report(at snapshot, unexplained []string) string {
