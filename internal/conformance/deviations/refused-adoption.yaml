@@ -4,8 +4,8 @@ kubernetes: A sync ends at the first refused write. While a webhook denies the a
 ours: >-
   The other actions are still carried out. The pod does not count as a replica, so a second pod
   starts, except in a StatefulSet. The index of a Job can run twice. A Deployment does not count the
-  pods of a ReplicaSet that it cannot adopt, even with Recreate. The same holds for one plan after
-  any other refused write to the orphan.
+  pods of a ReplicaSet that it cannot adopt, but Recreate waits for them. The same holds for one
+  plan after any other refused write to the orphan.
 why: One object that the API server always refuses must not block the other objects. This applies to all workload kinds.
 ourRisk: too many pods run
 advice: Remove the cause of the refusal, or delete the orphan.

@@ -1,7 +1,9 @@
 title: Pods, ControllerRevisions, ReplicaSets or Jobs are being deleted
 kubernetes: The controllers release a pod, a ControllerRevision or a ReplicaSet that no longer matches the selector, even if it is terminating. They also adopt a terminating ControllerRevision, and use it for new pods. So up-to-date pods can later count as outdated. Terminating ControllerRevisions, Jobs and ReplicaSets count toward the history limit, so another object is deleted in their place. A ReplicaSet that is deleted in this way may have to be created again.
-ours: A terminating object keeps its owner, and does not count toward the history limit.
+ours: A terminating object keeps its owner, and does not count toward the history limit. A terminating orphan is not used. If it is the current revision of a StatefulSet, missing pods below the partition get the new template, which may be broken.
 why: No controller should adopt a terminating object.
+ourRisk: too few pods run
+advice: Do not delete the ControllerRevision that status.currentRevision of a StatefulSet names.
 allKinds: true
 explains:
   '- (Pod|ControllerRevision|ReplicaSet) (\S+) metadata.ownerReferences.*': ['${1} ${2} metadata.deletionTimestamp: .*']
