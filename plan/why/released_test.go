@@ -37,7 +37,8 @@ func newReinstalled() reinstalled {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db-0", CreationTimestamp: metav1.NewTime(noon())}}
 	claim := mountOwnedClaim(pod, "data")
 	claim.UID, claim.OwnerReferences, claim.Status.Phase = "new", nil, corev1.ClaimPending
-	claim.Spec = corev1.PersistentVolumeClaimSpec{StorageClassName: new("local"), Resources: corev1.VolumeResourceRequirements{Requests: size()}}
+	claim.Spec = corev1.PersistentVolumeClaimSpec{StorageClassName: new("local")}
+	claim.Spec.Resources.Requests = size()
 	return reinstalled{pod: pod, claim: claim, a: released("a", "data-db-2"), b: released("b", "data-db-1"), c: released("c", "data-db-0")}
 }
 
@@ -65,6 +66,7 @@ func TestAdviceAboutReleasedVolumes(t *testing.T) {
 		return "kubectl patch pv " + volume + ` -p {"metadata":{"resourceVersion":"7"},` +
 			`"spec":{"claimRef":{"namespace":"shop","name":"data-db-0","uid":` + uid + "}}}"
 	}
+	const recipe = "docs/guarantees.md#bind-a-retained-volume-again"
 	const retain = `kubectl patch pv c -p {"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`
 	for name, c := range map[string]struct {
 		edit         func(reinstalled)
@@ -100,7 +102,19 @@ func TestAdviceAboutReleasedVolumes(t *testing.T) {
 		},
 		"the claim names another volume": {
 			edit: func(r reinstalled) { r.claim.Spec.VolumeName = "b" },
-			says: "the data of the earlier PVC shop/data-db-1", change: bind("b", "null"),
+			says: "the data of the earlier PVC shop/data-db-1",
+		},
+		"the claim names one of its two volumes": {
+			edit: func(r reinstalled) { r.a.Spec.ClaimRef.Name, r.claim.Spec.VolumeName = "data-db-0", "c" },
+			says: "volume c is Released", change: bind("c", "null"),
+		},
+		"only one of its two volumes matches": {
+			edit: func(r reinstalled) { r.a.Spec.ClaimRef.Name, r.a.Spec.StorageClassName = "data-db-0", "slow" },
+			says: "cannot bind to them: a and c",
+		},
+		"the input has no resourceVersion": {
+			edit: func(r reinstalled) { r.c.ResourceVersion = "" },
+			says: recipe,
 		},
 		"the claim has grown": {
 			edit: func(r reinstalled) { r.claim.Spec.Resources.Requests["storage"] = resource.MustParse("2Gi") },
@@ -117,6 +131,20 @@ func TestAdviceAboutReleasedVolumes(t *testing.T) {
 		"the claim is restored": {
 			edit: reinstalled.restoreClaim,
 			says: "volume c of PVC data-db-0 exists", change: bind("c", `"new"`),
+		},
+		"the input lacks the UID of the restored claim": {
+			edit: func(r reinstalled) {
+				r.restoreClaim()
+				r.claim.UID = ""
+			},
+			says: recipe,
+		},
+		"another claim has used the volume since the backup": {
+			edit: func(r reinstalled) {
+				r.restoreClaim()
+				r.c.Spec.ClaimRef.Name = "uploads"
+			},
+			says: "the data of the earlier PVC shop/uploads",
 		},
 		"the volume is restored without the UID": {
 			edit: func(r reinstalled) {

@@ -21,14 +21,10 @@ import (
 // This file is about volumes that have the data of a deleted claim. No advice removes a whole
 // claimRef, because any claim could then take the volume, such as that of another replica.
 
-// A deploy tool would bring the old name back, which releases the volume, and Delete would wipe it.
-const checkManifest = "If the volume has a manifest, that must say Retain, and name no other PVC"
-
-const startEmpty = "To start empty, add a volume instead"
-
-// bindByHand is for a person who has to choose the volume, or to check it.
-const bindByHand = "first set the reclaim policy of that volume to Retain. " +
-	"Then, in its spec.claimRef, write the namespace and name of this PVC, and remove the uid. " + checkManifest
+// bindByHand is for a person who has to choose the volume, or to check it. The recipe of the manual
+// has its own precondition. A deploy tool would bring the policy of a manifest back.
+const bindByHand = "first set the reclaim policy of that volume to Retain, also in any manifest. Then follow the manual: " +
+	"https://github.com/kubeplan/kubeplan/blob/main/docs/guarantees.md#bind-a-retained-volume-again"
 
 // isReleased reports whether the claim of a volume is gone. The phase is Failed if Kubernetes could
 // not delete the volume then. After a person has removed the UID, the phase is outdated.
@@ -56,15 +52,17 @@ func releasedFor(claim *corev1.PersistentVolumeClaim, volumes []*corev1.Persiste
 }
 
 // whyOwnVolumeReleased looks for a released volume that names the claim, or that the claim names.
-// It returns nil if there is none, or if a person has already reserved a volume for the claim.
+// It returns nil if none of them matches, or if a person has reserved a volume for the claim.
 func whyOwnVolumeReleased(claim *corev1.PersistentVolumeClaim, volumes []*corev1.PersistentVolume) *finding.Finding {
-	isOwn := func(v *corev1.PersistentVolume) bool { return hasNameOf(v, claim) || v.Name == claim.Spec.VolumeName }
+	own := generic.Filter(volumes, func(v *corev1.PersistentVolume) bool {
+		return isReleased(v) && (hasNameOf(v, claim) || v.Name == claim.Spec.VolumeName)
+	})
 	isReserved := func(v *corev1.PersistentVolume) bool { return reservations.IsFor(v, claim) }
-	own := releasedFor(claim, generic.Filter(volumes, isOwn))
-	if len(own) == 0 || slices.ContainsFunc(volumes, isReserved) {
+	if len(releasedFor(claim, own)) == 0 || slices.ContainsFunc(volumes, isReserved) {
 		return nil
 	}
-	if len(own) > 1 { // the newest may be the empty volume of a failed attempt
+	// The newest volume, or the only one that matches, may be the empty one of a failed attempt.
+	if len(own) > 1 {
 		return &finding.Finding{
 			Reason: reasons.NoMatchingVolume,
 			Cause: fmt.Sprintf("%d volumes have the data of earlier PVCs named %s, so the new PVC cannot bind to them: %s",
@@ -94,7 +92,7 @@ func releasedByOthers(claim *corev1.PersistentVolumeClaim, released []*corev1.Pe
 		Cause:  fmt.Sprintf("no free volume matches PVC %s", claim.Name),
 		Facts:  []string{"the data of other, earlier PVCs is still on " + words.Named("volume", names)},
 		Fixes: fix.Look("", "get pv").With("the column CLAIM shows whose data each volume has. "+
-			"If this PVC needs the data of a Released volume, %s. %s", bindByHand, startEmpty),
+			"To start empty, add a volume. If this PVC needs the data of a Released volume, %s", bindByHand),
 	}
 }
 
@@ -112,23 +110,37 @@ func bindAgain(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeCl
 				"Then check that the data is complete, and ask again", policy).
 			Then(describe)
 	}
+	condition := fmt.Sprintf("if the new PVC %s should get the data of the earlier PVC %s", claim.Name, claimOf(volume))
+	patch, isSafe := claimRefPatch(volume, claim)
+	if !isSafe {
+		return describe.With("%s, %s", condition, bindByHand)
+	}
+	note := "run this " + condition + ". After a conflict, ask again"
+	if claim.Spec.VolumeName == "" {
+		note += ". To start empty, add a volume instead"
+	}
+	return fix.Change("", "patch pv %s -p %s", volume.Name, patch).With("%s", note).Then(describe)
+}
+
+// claimRefPatch returns the patch that reserves a volume for a claim, if there is a safe one.
+func claimRefPatch(volume *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) (patch string, isSafe bool) {
+	// A volumeName does not show whose data the volume has: the claim may be a copy of another one.
+	if !hasNameOf(volume, claim) {
+		return "", false
+	}
+	// Without this precondition, a late or repeated patch would take the volume from a bound claim.
+	if volume.ResourceVersion == "" {
+		return "", false
+	}
 	uid := "null"
 	if claim.Status.Phase == corev1.ClaimLost { // Kubernetes compares only the UID of such a claim
+		if claim.UID == "" {
+			return "", false
+		}
 		uid = strconv.Quote(string(claim.UID))
 	}
-	// Without the resourceVersion, a late or repeated command would take the volume from a bound claim.
-	patch := fmt.Sprintf(`{"metadata":{"resourceVersion":%q},"spec":{"claimRef":{"namespace":%q,"name":%q,"uid":%s}}}`,
-		volume.ResourceVersion, claim.Namespace, claim.Name, uid)
-	bind := fix.Change("", "patch pv %s -p %s", volume.Name, patch).
-		With("run this if PVC %s/%s should get the data of the earlier PVC %s. After a conflict, ask again",
-			claim.Namespace, claim.Name, claimOf(volume))
-	switch {
-	case !hasNameOf(volume, claim):
-		bind[0].Note += ". " + checkManifest
-	case claim.Spec.VolumeName == "":
-		bind[0].Note += ". " + startEmpty
-	}
-	return bind.Then(describe)
+	return fmt.Sprintf(`{"metadata":{"resourceVersion":%q},"spec":{"claimRef":{"namespace":%q,"name":%q,"uid":%s}}}`,
+		volume.ResourceVersion, claim.Namespace, claim.Name, uid), true
 }
 
 // lostVolume says why a claim has the phase Lost: its volume is gone, or does not have the UID of
