@@ -3,6 +3,7 @@ package forecast_test
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -93,6 +94,51 @@ func TestOwnerWithFinalizer(t *testing.T) {
 	if !strings.Contains(report.String(), "the finalizer of the Database does not keep the PVCs [DataDeleted]") {
 		t.Error(report)
 	}
+}
+
+// No finding and no fix says that a claim stays if the change deletes its namespace.
+func TestClaimsOfDeletedNamespace(t *testing.T) {
+	const pruned, setIsLost = "warning DataDeleted Namespace default", "warning DataDeleted StatefulSet web"
+	namespace := func(metadata string) string { return object("v1", "Namespace", "name: "+metadata, "") }
+	own, set, data := namespace("default"), setWith("replicas: 2,"), claim("data", "")
+	mounting := func(subPath string) string {
+		return deployment("volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],",
+			"volumeMounts: [{name: data, mountPath: /data, subPath: "+subPath+"}],")
+	}
+	onEmptyDir := strings.Replace(mounting("a"), "persistentVolumeClaim: {claimName: data}", "emptyDir: {}", 1)
+	const hook = "default" + upgradeHook
+	for name, c := range map[string]struct{ base, change, want string }{
+		"a StatefulSet":         {base: own + set, want: pruned + ", " + setIsLost},
+		"one without claims":    {base: own + app("StatefulSet", "", "", ""), want: pruned},
+		"a claim":               {base: own + data, want: pruned + ", warning DataDeleted PersistentVolumeClaim data"},
+		"an unmounted claim":    {base: own + data + mounting("a"), change: data + onEmptyDir, want: pruned},
+		"another subPath":       {base: own + data + mounting("a"), change: data + mounting("b"), want: pruned},
+		"a recreated namespace": {base: namespace(hook) + set, change: namespace(hook), want: setIsLost},
+		"an immutable field": {
+			base: own + set, change: setWith("replicas: 2, serviceName: new,"),
+			want: "refusal FieldImmutable StatefulSet web, " + pruned,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			report := previewOf(t, c.base, c.change, "helm")
+			// The simulated server refuses to create the deleted namespace again.
+			report.Findings = slices.DeleteFunc(report.Findings, func(f forecast.Finding) bool { return f.Reason == "Refused" })
+			if got := findingsOf(report); got != c.want {
+				t.Errorf("got %q, want %q:\n%s", got, c.want, report)
+			}
+			for _, f := range report.Findings {
+				if f.Object.Kind != "Namespace" && !strings.HasPrefix(f.Fix, "Keep the namespace default") {
+					t.Errorf("this fix does not keep the claims: %s", f.Fix)
+				}
+			}
+		})
+	}
+	t.Run("another namespace", func(t *testing.T) {
+		text := previewOf(t, namespace("other")+set, "", "helm").String()
+		if !strings.Contains(text, "The data stays") || strings.Contains(text, "Keep the namespace") {
+			t.Error(text)
+		}
+	})
 }
 
 // A deletion that is not simulated is named, and is no finding.

@@ -28,10 +28,9 @@ type claimsByOwner map[plan.Ref][]*corev1.PersistentVolumeClaim
 
 // collectedClaims returns the claims that Kubernetes deletes with some objects. An empty namespace
 // stands for all. Ephemeral volumes are left out: they are meant to be deleted with their pods.
-func collectedClaims(observed *snapshot.Cluster, namespace string, deleted ...plan.Ref) claimsByOwner {
+func collectedClaims(observed *snapshot.Cluster, namespace string, deletedKeys ...plan.Ref) claimsByOwner {
 	c := collector{observed: observed, causes: map[plan.Ref]*plan.Ref{}}
-	for _, ref := range deleted {
-		key := release.Key(ref)
+	for _, key := range deletedKeys {
 		c.causes[key] = &key
 	}
 	claims := claimsByOwner{}
@@ -70,7 +69,9 @@ func (c collector) isEphemeral(claim *corev1.PersistentVolumeClaim) bool {
 	})
 }
 
-// Known limitation: refToOwner assumes that a custom resource has a namespace.
+// refToOwner returns the object that an ownerReference names.
+//
+// Known limitation: it assumes that a custom resource has a namespace.
 func refToOwner(obj plan.Object, reference metav1.OwnerReference) plan.Ref {
 	namespace := onlyIf(kinds.HasNamespaces(reference.Kind), obj.GetNamespace())
 	return plan.Ref{APIVersion: reference.APIVersion, Kind: reference.Kind, Namespace: namespace, Name: reference.Name}

@@ -148,6 +148,9 @@ func checkMounts(p *change) (found finding.List) {
 		if m.Before() == nil || m.IsBatch() {
 			continue
 		}
+		if p.deletesNamespace(m.Ref.Namespace) {
+			continue // no claim is left behind
+		}
 		mounts, earlier := references.Mounts(m.Desired), references.Mounts(m.Before())
 		for _, name := range uncovered(world.ClaimNames(m.OldTemplate()), world.ClaimNames(m.Template())) {
 			earlier = append(earlier, references.Mount{Claim: name}) // a block device has no mount

@@ -69,6 +69,12 @@ func (p *change) deletions() []*release.Step {
 	return steps
 }
 
+// deletesNamespace reports whether the tool deletes a namespace. No policy or annotation then keeps
+// a claim in it.
+func (p *change) deletesNamespace(name string) bool {
+	return p.deletionKeys.Has(release.Key(kinds.Ref("Namespace", "", name)))
+}
+
 // recreatesCustomResource finds what Recreated lacks, because custom resources are not simulated.
 // Only a dry run shows that a forced update is invalid.
 func (p *change) recreatesCustomResource(step *release.Step) bool {
@@ -149,6 +155,9 @@ func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
 		}
 	}
 	switch {
+	case len(set.Spec.VolumeClaimTemplates) > 0 && p.deletesNamespace(set.Namespace):
+		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
+			"the change deletes the StatefulSet and its %s. Its PersistentVolumeClaims are deleted with the namespace", running)
 	case deletesClaims(set):
 		found.Add(finding.Warning, reasons.DataDeleted, plan.RefTo(set),
 			"the change deletes the StatefulSet, its %s and its PersistentVolumeClaims%s", running, successor)

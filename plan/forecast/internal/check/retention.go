@@ -95,8 +95,9 @@ func retainFirst(observed *snapshot.Cluster, obj plan.Object) (steps []string) {
 		return nil
 	}
 	steps = retainVolumesFirst(observed, set)
+	key := world.KeyOf(set)
 	// The garbage collector deletes these claims, whatever the policy says now.
-	owned := sortedNames(collectedClaims(observed, set.Namespace, plan.RefTo(set))[world.KeyOf(set)])
+	owned := sortedNames(collectedClaims(observed, set.Namespace, key)[key])
 	if !deletesClaims(set) && len(owned) == 0 {
 		return steps
 	}
