@@ -240,7 +240,9 @@ func ignoresFailure(j *batchv1.Job, pod *corev1.Pod) bool {
 				slices.Contains(codes.Values, end.ExitCode) == (codes.Operator == batchv1.PodFailurePolicyOnExitCodesOpIn)
 		}
 		hasCondition := func(c corev1.PodCondition) bool {
-			return slices.Contains(rule.OnPodConditions, batchv1.PodFailurePolicyOnPodConditionsPattern{Type: c.Type, Status: c.Status})
+			return slices.ContainsFunc(rule.OnPodConditions, func(pattern batchv1.PodFailurePolicyOnPodConditionsPattern) bool {
+				return pattern.Type == c.Type && cmp.Or(pattern.Status, corev1.ConditionTrue) == c.Status
+			})
 		}
 		if slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), hasCode) ||
 			slices.ContainsFunc(pod.Status.Conditions, hasCondition) {

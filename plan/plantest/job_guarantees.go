@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/planner/names"
 	"github.com/kubeplan/kubeplan/job"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -259,12 +260,14 @@ const indexVariable = "JOB_COMPLETION_INDEX"
 // backoffLimitPerIndex it also has the number of failures. Other pods have none of that.
 func checkIndex(j *batchv1.Job, pod *corev1.Pod) error {
 	hostname := fmt.Sprintf("%s-%d", j.Name, indexOf(j, pod))
+	end := fmt.Sprintf("-%d-", indexOf(j, pod))
+	prefix := j.Name[:min(len(j.Name), names.MaxPrefix-len(end))] + end // a long name is cut, and the index stays
 	isIndex := func(v corev1.EnvVar) bool { return v.Name == indexVariable }
 	hasVariable := slices.ContainsFunc(pod.Spec.Containers[0].Env, isIndex)
 	if slices.ContainsFunc(j.Spec.Template.Spec.Containers[0].Env, isIndex) {
 		hasVariable = isIndexed(j) // the variable of the template stays, and proves nothing
 	}
-	for _, hasIndex := range []bool{strings.HasPrefix(pod.Name, hostname+"-"), pod.Spec.Hostname == hostname, hasVariable} {
+	for _, hasIndex := range []bool{strings.HasPrefix(pod.Name, prefix), pod.Spec.Hostname == hostname, hasVariable} {
 		if hasIndex != isIndexed(j) {
 			return errors.New("a pod must have an index in name, hostname and environment exactly if the Job is Indexed")
 		}

@@ -236,12 +236,12 @@ func (k *keys) canonical(data []byte) (t canonical) {
 				break
 			}
 			t.marks, length = append(t.marks, mark{at: at}), end
-		case string(word) == "resourceVersion":
+		case string(word) == "resourceVersion" && bytes.HasPrefix(data[length:], []byte(`":"`)):
 			length += len(`":"`)
 			for data[length] != '"' {
 				length++
 			}
-		case string(word) == "generation", string(word) == "observedGeneration":
+		case (string(word) == "generation" || string(word) == "observedGeneration") && endsKeyOfNumber(data[length:]):
 			start := length + len(`":`)
 			for length = start; data[length] >= '0' && data[length] <= '9'; length++ {
 			}
@@ -258,6 +258,12 @@ func (k *keys) canonical(data []byte) (t canonical) {
 	}
 	t.literal, k.literal = maphash.Bytes(k.seed, literal), literal
 	return t
+}
+
+// endsKeyOfNumber tells a field from the same word in a label, or in a text of the user.
+func endsKeyOfNumber(rest []byte) bool {
+	value, isKey := bytes.CutPrefix(rest, []byte(`":`))
+	return isKey && '0' <= value[0] && value[0] <= '9'
 }
 
 func isLetter(b byte) bool {

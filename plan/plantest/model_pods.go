@@ -134,7 +134,18 @@ func unschedulable(at state, pod *corev1.Pod) []corev1.PodCondition {
 
 // accepts reports whether a node is not cordoned, and has the labels that a pod selects.
 func accepts(node *corev1.Node, pod *corev1.Pod) bool {
-	return !node.Spec.Unschedulable && selects(&metav1.LabelSelector{MatchLabels: pod.Spec.NodeSelector}, node)
+	return !node.Spec.Unschedulable && hasSelectedLabels(node, &pod.Spec)
+}
+
+// hasSelectedLabels takes a missing label for an empty one. Kubernetes does not, but the Nodes in
+// the tests of users may rely on that.
+func hasSelectedLabels(node *corev1.Node, spec *corev1.PodSpec) bool {
+	for key, value := range spec.NodeSelector {
+		if node.Labels[key] != value {
+			return false
+		}
+	}
+	return true
 }
 
 // nodeFor is where a pod runs: on its node, on the node that it asks for by name, or on the first
