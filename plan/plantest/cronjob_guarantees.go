@@ -105,10 +105,16 @@ func runsOnce(before, after Snapshot) error {
 	cronJob := before.Workload.(*batchv1.CronJob)
 	was, is := cronJob.Status.LastScheduleTime, after.Workload.(*batchv1.CronJob).Status.LastScheduleTime
 	for _, j := range newJobs(before, after) {
-		// Replace can delete a run before the status reports it, and an edited schedule can return to it.
+		record, err := before.Server.Get(plan.RefTo(recordOf(j)))
+		if err != nil {
+			continue
+		}
 		isReported := was != nil && !runOf(j).After(was.Time)
-		mayRepeat := cronJob.Spec.ConcurrencyPolicy == batchv1.ReplaceConcurrent && cronJob.Generation > 1 && !isReported
-		if _, err := before.Server.Get(plan.RefTo(recordOf(j))); err == nil && !mayRepeat {
+		// Replace can delete an unreported run, and an edited schedule can return to it.
+		mayReturn := cronJob.Spec.ConcurrencyPolicy == batchv1.ReplaceConcurrent && cronJob.Generation > 1
+		// Once its Job has expired, only the host knows of an unreported run.
+		hasNoTrace := record.GetLabels()[expiresLabel] != "" && before.hostHasLostTrack
+		if isReported || !mayReturn && !hasNoTrace {
 			return fmt.Errorf("the run of %s starts a second time", runOf(j))
 		}
 	}

@@ -67,6 +67,9 @@ func (m *model) turns(at state, h int, workload plan.Ref) (events []event, wake 
 	take := func(fault string, crashes bool, fate func(int) fate) event {
 		return event{fault, plain + withFault + fault, Budget{Faults: 1}, func() (state, []logged, error) {
 			next, turn, _ := m.take(at, h, planned, workload, fate)
+			if h == 0 && (crashes || slices.ContainsFunc(turn.log, logged.isUnansweredCreation)) {
+				next.hostHasLostTrack = true
+			}
 			if crashes {
 				next.late = nil // the next host does not know the names, and could create the pods twice
 				next.hosts[h] = hostState{workloads: map[types.UID]host.Workload{}}

@@ -30,6 +30,9 @@ type Snapshot struct {
 	// uncounted are pods whose creation has arrived after their host had given it up. Their
 	// controller has not counted them yet, so no other controller can know of them.
 	uncounted []plan.Ref
+	// hostHasLostTrack says that the host of the workload has crashed, or has missed the answer to a
+	// creation. So it may not know all that it has created.
+	hostHasLostTrack bool
 	// stored is the workload as the outermost wrapper has got it. It is nil without a wrapper.
 	stored plan.Object
 	// hadSubtleEdit says that an edit may have changed more of a template than its first image.
