@@ -20,7 +20,7 @@ func (h *history) shorten(limit time.Duration) *history {
 		s.dropFaults()
 		s.dropSteps()
 	}
-	if s.best == h || h.problem != errNoRest {
+	if s.best == h || !h.hasNoRest() {
 		return s.best
 	}
 	if whole := h.replay(s.best.removable(), maxSettleSteps); whole.problem != nil {
@@ -66,7 +66,7 @@ func (s *shortener) try(steps []step) (isKept bool) {
 		return false
 	}
 	again := s.best.replay(steps, replaySettleSteps)
-	failsAlike := again.problem != nil && (again.problem == errNoRest) == (s.best.problem == errNoRest)
+	failsAlike := again.problem != nil && again.hasNoRest() == s.best.hasNoRest()
 	if !failsAlike || slices.Compare(again.size(), s.best.size()) >= 0 {
 		return false
 	}
@@ -77,7 +77,7 @@ func (s *shortener) try(steps []step) (isKept bool) {
 // removable are the steps that a shorter history may lack. If the cluster does not come to rest,
 // those are only the first of the steps that follow the faults and edits.
 func (h *history) removable() []step {
-	if h.problem != errNoRest {
+	if !h.hasNoRest() {
 		return h.steps
 	}
 	if len(h.steps)-h.played > replaySettleSteps+1 { // in a random order, which may matter
