@@ -23,11 +23,17 @@ import (
 // verdicts. With the policy Hold of StatefulSets, Check also demands that each deletion of a pod
 // has a resourceVersion.
 //
+// If an edit of yours cannot happen in the drawn snapshots, for example because their workload has
+// another name, Check logs what to change. That is no failure, so run it once with -v.
+//
 // Check cannot find a missing rule, so a wrapper that does the wrong thing passes. State its
 // purpose in a Goal or a Step. Then switch the wrapper off, and see "rules" or "histories" fail.
 func Check(t *testing.T, s Scope) {
 	t.Helper()
 	s.checkSetup(t)
+	if note := s.noteOnMissedEdits(); note != "" {
+		t.Log(note)
+	}
 	var reads readAudit
 	s.Subject = reads.watch(s.withHoldPrecondition())
 	keepsRules := t.Run("rules", func(t *testing.T) { CheckRules(t, s.Subject) })
