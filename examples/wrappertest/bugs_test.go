@@ -75,6 +75,7 @@ func TestMutantsOfIntent(t *testing.T) {
 		"the surge has no limit":            {surgeScope(switchedOff), "adds more than one pod"},
 		"a maxSurge of 0 becomes 1":         {surgeScope(forgetsZero), "guarantee MaxSurge"},
 		"a percentage has no limit":         {surgeScope(forgetsPercentages), "adds more than one pod"},
+		"a manifest has no limit":           {manifestScope(t, switchedOff), "adds more than one pod"},
 		"no hibernation":                    {hibernateScope(switchedOff), "a pod is active"},
 		"false switches the hibernation on": {hibernateScope(withBug(hibernate, falseMeansOn)), "the plans differ"},
 		"sessions are ignored":              {idlestScope(switchedOff), "a busy pod is deleted"},
