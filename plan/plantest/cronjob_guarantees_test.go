@@ -1,6 +1,7 @@
 package plantest_test
 
 import (
+	"strings"
 	"testing"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -8,8 +9,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 func TestFinishedJobsWaitOnlyForARunningJob(t *testing.T) {
@@ -72,6 +75,38 @@ func TestOnlyAnEditMayRepeatAnUnreportedRun(t *testing.T) {
 		err := subject.StaleStep(plantest.NewSnapshot(nil, tick, records...), plantest.NewSnapshot(nil, tick, run))
 		if (err == nil) != test.mayRepeat {
 			t.Errorf("%s: the error is %v", name, err)
+		}
+	}
+}
+
+func TestOnlyAnExpiredJobExcusesAHostThatHasLostTrack(t *testing.T) {
+	withTTL := func(seconds string) plantest.Subject {
+		return fromManifest("CronJob", "spec: {jobTemplate: {spec: {ttlSecondsAfterFinished: "+seconds+"}}}")
+	}
+	deletesAtOnce := plannertest.Spoil(func(_ plan.Object, observed workloads.Observed, result *workloads.Result) {
+		for _, j := range observed.List("Job") {
+			result.Actions = append(result.Actions, plan.Delete{Object: plan.RefTo(j), Propagation: metav1.DeletePropagationBackground})
+		}
+	})
+	deletesItsJobs := wrap(withTTL("null"), deletesAtOnce)
+	deletesItsJobs.Order = nil
+	dropsMemory := wrap(withTTL("0"), plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, result *workloads.Result) {
+		result.Memory = nil
+	}))
+	for name, test := range map[string]struct {
+		subject plantest.Subject
+		fails   bool
+	}{
+		"a TTL":            {subject: plantest.Strict(withTTL("0"))},
+		"no TTL":           {subject: deletesItsJobs, fails: true},
+		"a dropped Memory": {subject: dropsMemory, fails: true},
+	} {
+		faults := []plantest.Fault{plantest.Crash, plantest.LoseAnswer}
+		scope := plantest.Scope{Subject: test.subject, Faults: faults, Budget: plantest.Budget{Faults: 1, Ticks: 1}}
+		report, found := plantest.Explore(scope, 10_000)
+		startsTwice := found != nil && strings.Contains(found.Script, "starts a second time")
+		if startsTwice != test.fails || !test.fails && (found != nil || !report.Complete) {
+			t.Errorf("%s: %s: %v", name, report, found)
 		}
 	}
 }

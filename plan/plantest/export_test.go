@@ -9,6 +9,9 @@ import (
 // CheckEffects is a part of Check, with a search that gives up sooner.
 var CheckEffects = Scope.checkEffects
 
+// NoteOnMissedEdits is the line that Check logs.
+var NoteOnMissedEdits = Subject.noteOnMissedEdits
+
 // CheckHistoriesUntimed is CheckHistories with an output that does not depend on the clock. It
 // shortens a history to the end. Rapid would need minutes for that, so it shrinks nothing.
 func CheckHistoriesUntimed(t *testing.T, s Scope) {

@@ -3,7 +3,10 @@ package plantest
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest/violation"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -79,5 +82,21 @@ func TestMaxSurgeExcusesALateCreationUntilItIsCounted(t *testing.T) {
 				t.Errorf("the pod is still excused, although its ReplicaSet has counted it:\n%s", h)
 			}
 		})
+	}
+}
+
+func TestOnlyASmallWorkloadHasToComeToRestInTime(t *testing.T) {
+	for completions, want := range map[int32]string{
+		30: "guarantee Converges",
+		31: "plantest: check the workload in Start and Edits: spec.completions is 31",
+	} {
+		scope := Scope{Subject: Jobs()}
+		scope.Start[0].(*batchv1.Job).Spec.Completions = &completions
+		h := &history{}
+		h.model, h.at = scope.begin()
+		h.settle(func([]event) int { return 0 }, 10)
+		if !h.hasNoRest() || !strings.HasPrefix(h.problem.Error(), want) {
+			t.Errorf("got %v, want %q", h.problem, want)
+		}
 	}
 }
