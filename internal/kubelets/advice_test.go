@@ -5,7 +5,6 @@ package kubelets
 import (
 	"encoding/json"
 	"fmt"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -22,7 +21,7 @@ func TestAdvice(t *testing.T) {
 		t.Skip("it needs -workloads")
 	}
 	c := cluster.Start(t, "--unhealthy-zone-threshold=1")
-	cluster.Run(t, exec.Command("go", "-C", *checkout, "build", "-buildvcs=false", "-o", c.Path("bin/kubeplan"), "./cmd/kubectl-kubeplan"))
+	buildTool(t, c)
 	c.AddNodes(t, 1)
 	tests := map[string]func(*testing.T){}
 	for name, play := range adviceScenes {
@@ -250,9 +249,13 @@ type whyAnswer struct {
 type whyRemedy struct{ Command []string }
 
 // untilWhy asks why about an object until it gives the wanted answer.
-func (n namespace) untilWhy(object, what string, isWanted func(whyAnswer) bool) (answer whyAnswer) {
+func (n namespace) untilWhy(object, what string, isWanted func(whyAnswer) bool) whyAnswer {
+	return n.untilWhyEvery(20*time.Second, object, what, isWanted) // each answer reads the whole namespace
+}
+
+func (n namespace) untilWhyEvery(pause time.Duration, object, what string, isWanted func(whyAnswer) bool) (answer whyAnswer) {
 	cluster.Eventually(n.t, what, func() error {
-		time.Sleep(20 * time.Second) // each answer reads the whole namespace
+		time.Sleep(pause)
 		// The exit status is 1 for Stuck.
 		output, _ := n.cluster.Command("kubeplan", "why", object, "--kubeconfig", n.cluster.Path("kubeconfig"), "-n", n.name, "-o", "json").Output()
 		answer = whyAnswer{}

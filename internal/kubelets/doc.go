@@ -4,6 +4,7 @@
 //   - TestApps runs the end-to-end tests of Kubernetes' SIG Apps against kubeplan-controllers.
 //   - TestScenes plays bad releases and repairs with steering, beside RollingUpdate.
 //   - TestPostgreSQL steers the real database of examples/postgresql.
+//   - TestVolumes follows the manual and why, to give each pod its disk back after a reinstall.
 //   - TestRecord plays the scenes of internal/recordings. With -update, it saves them.
 //
 // With -workloads, TestWorkloads records whole workloads for the tests of plan/why, and TestAdvice

@@ -13,7 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kubelets/cluster"
 )
 
-var checkout = flag.String("checkout", "../..", "the checkout whose kubeplan-controllers runs")
+var checkout = flag.String("checkout", "../..", "the checkout whose programs run")
 
 // buildControllers compiles kubeplan-controllers into the folder bin of the cluster.
 func buildControllers(t *testing.T, c *cluster.Cluster) (program string) {
@@ -21,6 +21,11 @@ func buildControllers(t *testing.T, c *cluster.Cluster) (program string) {
 	cluster.Run(t, exec.Command("go", "-C", *checkout+"/plan/controllers",
 		"build", "-buildvcs=false", "-o", program, "./cmd/kubeplan-controllers"))
 	return program
+}
+
+// buildTool compiles the program kubeplan into the folder bin of the cluster.
+func buildTool(t *testing.T, c *cluster.Cluster) {
+	cluster.Run(t, exec.Command("go", "-C", *checkout, "build", "-buildvcs=false", "-o", c.Path("bin/kubeplan"), "./cmd/kubectl-kubeplan"))
 }
 
 // together runs subtests at the same time, and waits for them. They mostly wait for the cluster,
