@@ -113,7 +113,7 @@ func runsOnce(before, after Snapshot) error {
 		// Replace can delete an unreported run, and an edited schedule can return to it.
 		mayReturn := cronJob.Spec.ConcurrencyPolicy == batchv1.ReplaceConcurrent && cronJob.Generation > 1
 		// Once its Job has expired, only the host knows of an unreported run.
-		hasNoTrace := record.GetLabels()[expiresLabel] != "" && before.hostHasLostTrack
+		hasNoTrace := before.hostHasLostTrack && mayHaveExpired(record, before.Now.Sub(runOf(j)))
 		if isReported || !mayReturn && !hasNoTrace {
 			return fmt.Errorf("the run of %s starts a second time", runOf(j))
 		}

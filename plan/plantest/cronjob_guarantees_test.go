@@ -88,8 +88,11 @@ func TestOnlyAnExpiredJobExcusesAHostThatHasLostTrack(t *testing.T) {
 			result.Actions = append(result.Actions, plan.Delete{Object: plan.RefTo(j), Propagation: metav1.DeletePropagationBackground})
 		}
 	})
-	deletesItsJobs := wrap(withTTL("null"), deletesAtOnce)
-	deletesItsJobs.Order = nil
+	deletingItsJobs := func(s plantest.Subject) plantest.Subject {
+		s = wrap(s, deletesAtOnce)
+		s.Order = nil
+		return s
+	}
 	dropsMemory := wrap(withTTL("0"), plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, result *workloads.Result) {
 		result.Memory = nil
 	}))
@@ -97,12 +100,14 @@ func TestOnlyAnExpiredJobExcusesAHostThatHasLostTrack(t *testing.T) {
 		subject plantest.Subject
 		fails   bool
 	}{
-		"a TTL":            {subject: plantest.Strict(withTTL("0"))},
-		"no TTL":           {subject: deletesItsJobs, fails: true},
-		"a dropped Memory": {subject: dropsMemory, fails: true},
+		"a TTL of a minute": {subject: plantest.Strict(withTTL("60"))},
+		"a TTL of 0":        {subject: plantest.Strict(withTTL("0"))},
+		"no TTL":            {subject: deletingItsJobs(withTTL("null")), fails: true},
+		"a long TTL":        {subject: deletingItsJobs(withTTL("86400")), fails: true},
+		"a dropped Memory":  {subject: dropsMemory, fails: true},
 	} {
 		faults := []plantest.Fault{plantest.Crash, plantest.LoseAnswer}
-		scope := plantest.Scope{Subject: test.subject, Faults: faults, Budget: plantest.Budget{Faults: 1, Ticks: 1}}
+		scope := plantest.Scope{Subject: test.subject, Faults: faults, Budget: plantest.Budget{Faults: 1, Ticks: 2}}
 		report, found := plantest.Explore(scope, 10_000)
 		startsTwice := found != nil && strings.Contains(found.Script, "starts a second time")
 		if startsTwice != test.fails || !test.fails && (found != nil || !report.Complete) {
