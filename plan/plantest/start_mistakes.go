@@ -21,15 +21,31 @@ import (
 // This file says what in a user's manifest keeps a test from working. A wrapper, an edit or a Goal
 // may make up for most such fields. So they fail no test: they are logged, or explain a failure.
 
-// checkKind refuses a workload of a kind that nobody plans. The rules would panic.
+// checkKind refuses a workload of another kind, if neither the planner nor the Goal can read it.
 func (s Scope) checkKind(first Snapshot) error {
 	kind := s.Kind(s.Policy)
-	plansIt := func(k workloads.Kind) bool { return slices.Contains(first.List(k.Name), first.Workload) }
-	if plansIt(kind) || slices.ContainsFunc(s.Beside, plansIt) || s.tryPlan(first).err == nil {
+	readGoal := func() error {
+		_ = s.Goal(first)
+		return nil
+	}
+	if slices.Contains(first.List(kind.Name), first.Workload) || s.tryPlan(first).err == nil || catchPanic(readGoal) == nil {
 		return nil
 	}
 	return startError(0, fmt.Errorf("its kind is %s, and the Subject is for a %s: put the workload first, and use the Subject of its kind",
 		plan.KindOf(first.Workload).Kind, kind.Name))
+}
+
+// unlessOverridden returns a mistake in the stored workload if the planner is shown it, too.
+func (s Subject) unlessOverridden(at Snapshot, find func(Snapshot) string) string {
+	mistake := find(at)
+	if mistake == "" || s.wrapped == nil {
+		return mistake
+	}
+	_ = catchPanic(func() error { // each check reports a wrapper that panics
+		mistake = s.wrapped.unlessOverridden(s.wrapped.shown(at), find)
+		return nil
+	})
+	return mistake
 }
 
 // whyNoPods names the field for which the workload of Start keeps no pods, if there is one.
@@ -78,13 +94,13 @@ func (m *model) blameSetup(at state, problem error) error {
 	_, isViolation := errors.AsType[*violation.Error](problem)
 	switch {
 	case apierrors.IsInvalid(problem):
-		mistake = invalidPods(now)
+		mistake = m.unlessOverridden(now, invalidPods)
 	case len(fieldErrors(problem)) > 0 && isInvalid(now.Workload):
 		mistake = "it is invalid. Correct the following field"
 	case errors.Is(problem, errNoRest):
-		mistake = tooManyPods(now)
+		mistake = m.unlessOverridden(now, tooManyPods)
 	case violation.Breaks(problem, "Converges"):
-		mistake = cmp.Or(m.invalidPolicy(now), idleJob(now), heldByFinalizer(now), noSelectedNode(now))
+		mistake = cmp.Or(m.invalidPolicy(now), m.unlessOverridden(now, obstacle))
 	case isViolation:
 		mistake = m.invalidPolicy(now)
 	}
@@ -136,7 +152,7 @@ func tooManyPods(at Snapshot) string {
 	if pods <= maxPods {
 		return ""
 	}
-	return fmt.Sprintf("%s is %d, and a history may be too short for so many pods. Lower it to %d or less", field, pods, maxPods)
+	return fmt.Sprintf("%s is %d, so a history is slow, and may end too early. Lower it to %d or less", field, pods, maxPods)
 }
 
 func sizeOfJob(path string, spec batchv1.JobSpec) (field string, pods int32) {
@@ -146,12 +162,19 @@ func sizeOfJob(path string, spec batchv1.JobSpec) (field string, pods int32) {
 	return path + ".parallelism", generic.Deref(spec.Parallelism, 1)
 }
 
+// obstacle finds what keeps a correct planner from its goal.
+func obstacle(at Snapshot) string {
+	return cmp.Or(idleJob(at), heldByFinalizer(at), noSelectedNode(at))
+}
+
 func idleJob(at Snapshot) string {
 	j, isJob := at.Workload.(*batchv1.Job)
 	switch {
-	case isJob && isManagedElsewhere(j):
+	case !isJob || hasFinished(j) || len(ActivePods(at)) > 0:
+		return ""
+	case isManagedElsewhere(j) && j.Status.StartTime == nil:
 		return "spec.managedBy leaves the Job to another controller. Remove that field"
-	case isJob && generic.Deref(j.Spec.Parallelism, 1) == 0:
+	case generic.Deref(j.Spec.Parallelism, 1) == 0:
 		return "spec.parallelism is 0, so the Job gets no pods. Raise it"
 	}
 	return ""
@@ -160,14 +183,15 @@ func idleJob(at Snapshot) string {
 func heldByFinalizer(at Snapshot) string {
 	j, isJob := at.Workload.(*batchv1.Job)
 	if isJob && j.Spec.TTLSecondsAfterFinished != nil && j.DeletionTimestamp != nil && len(at.List("Pod")) == 0 {
-		return "metadata.finalizers holds the Job after its ttlSecondsAfterFinished. Remove the finalizers"
+		return "metadata.finalizers holds the Job after its ttlSecondsAfterFinished. Unless your code has to release the Job, remove them"
 	}
 	for _, finalizer := range workloads.Template(at.Workload).Finalizers {
 		isHeld := func(pod *corev1.Pod) bool {
 			return pod.DeletionTimestamp != nil && slices.Contains(pod.Finalizers, finalizer)
 		}
 		if slices.ContainsFunc(All[*corev1.Pod](at), isHeld) {
-			return fmt.Sprintf("the finalizer %q holds a deleted pod. Remove it from metadata.finalizers of the pod template", finalizer)
+			return fmt.Sprintf("the finalizer %q holds a deleted pod. "+
+				"Unless your code has to release the pod, remove it from metadata.finalizers of the pod template", finalizer)
 		}
 	}
 	return ""

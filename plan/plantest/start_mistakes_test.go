@@ -1,6 +1,7 @@
 package plantest_test
 
 import (
+	"errors"
 	"fmt"
 	"runtime"
 	"strings"
@@ -52,6 +53,7 @@ func TestMistakesInStartAreNamed(t *testing.T) {
 	for want, subject := range map[string]plantest.Subject{
 		"Subject.Start is empty":      startingWith(),
 		"Subject.Start[1]: it is nil": startingWith(deployment, (*corev1.Node)(nil)),
+		"its kind is ReplicaSet":      startingWith(fromManifest("ReplicaSet", "").Start[0]),
 		"its kind is Job":             startingWith(fromManifest("Job", "").Start[0]),
 		"matches the nodeSelector":    startingWith(deployment, unlabeledNode),
 		"has no spec.containers":      fromManifest("Deployment", inPod("containers: null")),
@@ -72,10 +74,11 @@ func TestMistakesInStartAreNamed(t *testing.T) {
 	}
 }
 
-func TestAWorkloadWithoutPodsIsLogged(t *testing.T) {
+func TestTooFewOrTooManyPodsAreLogged(t *testing.T) {
 	const owner = "metadata: {ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: cache, uid: gone}]}"
 	for want, subject := range map[string]plantest.Subject{
 		"":                         fromManifest("DaemonSet", ""),
+		"spec.completions is 31":   fromManifest("Job", "spec: {completions: 31, suspend: true}"),
 		"label the Nodes":          fromManifest("DaemonSet", inPod("nodeSelector: {pool: gpu}")),
 		"metadata.ownerReferences": fromManifest("ReplicaSet", owner),
 	} {
@@ -87,8 +90,16 @@ func TestAWorkloadWithoutPodsIsLogged(t *testing.T) {
 }
 
 func TestAMistakeOfTheWrapperIsNotBlamedOnStart(t *testing.T) {
-	subject := plantest.Wrap(fromManifest("Job", ""), showing(merging("spec: {parallelism: 0}")))
-	if output := outputOfStates(t, subject); !strings.HasPrefix(output, "FAIL: guarantee Converges") {
-		t.Error(output)
+	for _, test := range []struct{ kind, stored, shown string }{
+		{kind: "Job", shown: "spec: {parallelism: 0}"},
+		{kind: "Job", stored: "spec: {parallelism: 0, ttlSecondsAfterFinished: null}", shown: "spec: {parallelism: 1}"},
+		{kind: "Job", stored: "spec: {managedBy: example.com/queue, suspend: true}", shown: "spec: {managedBy: null}"},
+		{kind: "DaemonSet", stored: inPod("nodeSelector: {pool: gpu}"), shown: inPod("nodeSelector: null")},
+	} {
+		subject := plantest.Wrap(fromManifest(test.kind, test.stored), showing(merging(test.shown)))
+		subject.Goal = func(plantest.Snapshot) error { return errors.New("the wrapper has not done its work") }
+		if output := outputOfStates(t, subject); !strings.HasPrefix(output, "FAIL: guarantee Converges") {
+			t.Errorf("%+v: %s", test, output)
+		}
 	}
 }
