@@ -117,9 +117,27 @@ func renamed(change func(plan.Object, *workloads.Result) error) plantest.Subject
 }
 
 func TestAForgottenWakeIsFoundUnderAnyName(t *testing.T) {
-	subject := renamed(func(_ plan.Object, r *workloads.Result) error { r.Wake = time.Time{}; return nil })
-	if failure := failureOf(ruleOf(subject, "wake-ups are exact"), 100); !strings.Contains(failure, "sets no Wake") {
-		t.Errorf("the failure is %q", failure)
+	for name, vary := range map[string]func(plantest.Subject){
+		"switched on by an edit": func(plantest.Subject) {},
+		"also on in Start":       func(s plantest.Subject) { s.Edits[0].Change(s.Start[0]) },
+		"a name with a star":     func(s plantest.Subject) { s.Edits[0].Object.Name = "ca*" },
+	} {
+		subject := renamed(func(_ plan.Object, r *workloads.Result) error { r.Wake = time.Time{}; return nil })
+		vary(subject)
+		if failure := failureOf(ruleOf(subject, "wake-ups are exact"), 100); !strings.Contains(failure, "sets no Wake") {
+			t.Errorf("%s: the failure is %q", name, failure)
+		}
+	}
+}
+
+func TestAnEditGetsOnlyTheWorkloadThatItNames(t *testing.T) {
+	subject := fromManifest("Deployment", "", func(workload plan.Object) {
+		if workload.GetName() != "prod-cart" {
+			t.Errorf("the edit gets %s", workload.GetName())
+		}
+	})
+	if failure := failureOf(ruleOf(plantest.Wrap(subject, showing()), "wake-ups are exact"), 10); failure != "" {
+		t.Error(failure)
 	}
 }
 

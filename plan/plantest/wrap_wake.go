@@ -38,16 +38,20 @@ func (s Subject) checkWakeAfterOwnEdits(t *rapid.T) {
 
 // isOwnEdit reports whether the user has written an edit for the workload of Start.
 func (s Subject) isOwnEdit(e Edit) bool {
-	return len(s.Start) > 0 && e.Object.Kind == plan.KindOf(s.Start[0]).Kind && e.Object.Name == s.Start[0].GetName() && !e.isBuiltIn()
+	return len(s.Start) > 0 && e.names(s.Start[0]) && !e.isBuiltIn()
 }
 
 // editAndRest edits the workload, and carries out plans until one is empty.
 func (s Subject) editAndRest(at *Snapshot, edits []Edit) error {
 	for _, edit := range edits {
-		withMaps := generic.DeepCopy(at.Workload) // an edit may rely on those of Start
-		withMaps.SetLabels(labels.Merge(withMaps.GetLabels(), nil))
-		withMaps.SetAnnotations(labels.Merge(withMaps.GetAnnotations(), nil))
-		*at = s.afterEdit(*at, at.Workload, edit.tryOn(withMaps))
+		// An edit may fail the test for a workload that it does not name. So it changes Start[0], and
+		// the drawn workload gets the difference.
+		edited := edit.tryOn(s.Start[0])
+		drawn := generic.DeepCopy(patched(at.Workload, s.Start[0], edited))
+		// The difference lacks a switch that is already on in Start.
+		drawn.SetLabels(labels.Merge(drawn.GetLabels(), edited.GetLabels()))
+		drawn.SetAnnotations(labels.Merge(drawn.GetAnnotations(), edited.GetAnnotations()))
+		*at = s.afterEdit(*at, at.Workload, drawn)
 	}
 	*at = s.wrapped.afterItsObjects(*at)
 	var w host.Workload
