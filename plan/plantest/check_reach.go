@@ -21,7 +21,7 @@ func (s Subject) noteOnMissedEdits() string {
 	var drawn []Snapshot
 	draw := catching(new(error), func(t *rapid.T) { // the rules report a Draw that fails
 		at := s.Draw(t)
-		missed = generic.Without(missed, func(e Edit) bool { return e.reaches(at) })
+		missed = generic.Without(missed, func(e Edit) bool { return s.reaches(e, at) })
 		drawn = append(drawn, at)
 	})
 	for seed := 0; seed < snapshots && len(missed) > 0; seed++ {
@@ -37,20 +37,26 @@ func (s Subject) noteOnMissedEdits() string {
 	return fmt.Sprintf("the test checks less, because the random clusters miss %s: %s", edits, s.howToReach(missed[0], drawn))
 }
 
-// reaches reports whether the edit finds an object, and does not panic.
-func (e Edit) reaches(at Snapshot) bool {
+// reaches reports whether the edit can happen in a drawn snapshot as it does in Start.
+func (s Subject) reaches(e Edit, at Snapshot) bool {
 	targets := e.targets(at.Server, at.Workload)
 	if len(targets) == 0 { // the planner may create the object in a history
 		isInNamespace := e.Object.Namespace == "" || e.Object.Namespace == at.Workload.GetNamespace()
 		isOfChild := e.Object.Kind != plan.KindOf(at.Workload).Kind && strings.HasSuffix(e.Object.Name, at.Workload.GetName()+"-*")
 		return isInNamespace && isOfChild
 	}
-	return slices.ContainsFunc(targets, func(current plan.Object) bool { return e.tryOn(current) != current })
+	if !slices.ContainsFunc(s.Start, e.changes) { // it may wait for a later state, so only a panic counts
+		return slices.ContainsFunc(targets, func(current plan.Object) bool { return e.tryOn(current) != current })
+	}
+	undoesOther := func(other Edit) bool { return other.Object == e.Object && e.changes(other.tryOn(targets[0])) }
+	return slices.ContainsFunc(targets, e.changes) || slices.ContainsFunc(s.Edits, undoesOther)
 }
+
+func (e Edit) changes(obj plan.Object) bool { return e.names(obj) && !isEquivalent(obj, e.tryOn(obj)) }
 
 func (s Subject) howToReach(e Edit, drawn []Snapshot) string {
 	if slices.ContainsFunc(drawn, func(at Snapshot) bool { return len(e.targets(at.Server, at.Workload)) > 0 }) {
-		return "it panics there, so do not let it rely on a container or a field that only Start has"
+		return "it needs a container or a field that only Start has, so add that in Draw"
 	}
 	// A few drawn workloads have a very long name.
 	usual := slices.MinFunc(drawn, func(a, b Snapshot) int { return len(a.Workload.GetName()) - len(b.Workload.GetName()) }).Workload

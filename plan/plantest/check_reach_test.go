@@ -8,12 +8,20 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 func TestNoteOnMissedEdits(t *testing.T) {
 	const builtInName = "metadata: {namespace: default, name: web}"
+	const isOn = "metadata: {name: web, annotations: {mesh: enabled}}"
 	switchOn := merging("metadata: {annotations: {mesh: enabled}}")
+	switchOff := func(workload plan.Object) { delete(workload.GetAnnotations(), "mesh") }
+	updateGateway := func(workload plan.Object) {
+		updated, _ := workloads.SetImage(workload, "gateway", "gateway:2")
+		*workloads.Template(workload) = *workloads.Template(updated)
+	}
 	withEdit := func(s plantest.Subject, edit plantest.Edit) plantest.Subject {
 		s.Edits = append(s.Edits, edit)
 		return s
@@ -34,7 +42,9 @@ func TestNoteOnMissedEdits(t *testing.T) {
 		"pods of a history":    {subject: withEdit(plantest.CronJobs(), labelPod("tick-*"))},
 		"another name":         {subject: fromManifest("Job", "", switchOn, switchOn), want: `the name "train"`},
 		"pods of another name": {subject: withEdit(fromManifest("ReplicaSet", ""), labelPod("prod-cache-*")), want: `the name "web"`},
-		"a second container":   {subject: fromManifest("Deployment", builtInName, updateSecondImage), want: "it panics there"},
+		"a second container":   {subject: fromManifest("Deployment", builtInName, updateSecondImage), want: "only Start has"},
+		"a container by name":  {subject: fromManifest("Deployment", builtInName, updateGateway), want: "only Start has"},
+		"an edit that undoes":  {subject: fromManifest("Deployment", isOn, switchOff, switchOn)},
 		"another object":       {subject: withEdit(plantest.DaemonSets(), cordon), want: `no Node "gpu-1", so add it in Draw`},
 	} {
 		note := plantest.NoteOnMissedEdits(plantest.Strict(test.subject))
