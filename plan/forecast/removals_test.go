@@ -141,6 +141,25 @@ func TestClaimsOfDeletedNamespace(t *testing.T) {
 	})
 }
 
+// The retention policy does not keep a claim that the same change deletes in another way.
+func TestRetainedClaimThatIsPrunedToo(t *testing.T) {
+	set, db := setWith("replicas: 1,"), customDatabase("name: db")
+	owned := object("v1", "PersistentVolumeClaim", "name: data-web-0"+ownedByDatabases("db"), "status: {phase: Bound}")
+	cluster, err := snapshot.Read([]byte(set + db + owned))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for pruned, stays := range map[string]bool{set: true, set + db: false, set + owned: false} {
+		report, err := forecast.Preview(cluster, forecast.Change{Previous: manifestsOf(t, pruned), ApplyWith: "helm"}, forecast.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(report.String(), "The data stays") != stays || strings.Contains(findingsOf(report), "DataDeleted") == stays {
+			t.Errorf("the data stays: %t, and the report is:\n%s", stays, report)
+		}
+	}
+}
+
 // A deletion that is not simulated is named, and is no finding.
 func TestUncheckedDeletions(t *testing.T) {
 	db, hook := customDatabase("name: db"), customDatabase("name: db"+upgradeHook)

@@ -169,10 +169,24 @@ func (p *change) checkRemovedSet(set *appsv1.StatefulSet) (found finding.List) {
 			"the change deletes the StatefulSet and its %s, which keep terminating PVCs from being deleted: %s%s",
 			running, words.Some(terminating), successor)
 	case len(set.Spec.VolumeClaimTemplates) > 0:
+		fateOfData := "The data stays in PersistentVolumeClaims that no pod uses"
+		if p.mayDeleteClaims() { // that has its own finding
+			fateOfData = "No pod uses those of its PersistentVolumeClaims that the change does not delete"
+		}
 		found.Add(finding.Warning, reasons.DataLeftBehind, plan.RefTo(set),
-			"the change deletes the StatefulSet and its %s. The data stays in PersistentVolumeClaims that no pod uses%s", running, successor)
+			"the change deletes the StatefulSet and its %s. %s%s", running, fateOfData, successor)
 	}
 	return found
+}
+
+// mayDeleteClaims reports whether the tool deletes a claim, the owner of a claim, or a whole kind.
+func (p *change) mayDeleteClaims() bool {
+	for key := range p.deletionKeys {
+		if key.Kind == "PersistentVolumeClaim" || key.Kind == "CustomResourceDefinition" || len(p.collected[key]) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *change) checkRemovedClaim(claim *corev1.PersistentVolumeClaim) (found finding.List) {
