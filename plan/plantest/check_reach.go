@@ -15,13 +15,14 @@ import (
 
 // noteOnMissedEdits says in one line how the user's edits can reach the drawn snapshots. It is
 // empty if they all do. The seeds are fixed, so the line is the same in each run.
-func (s Subject) noteOnMissedEdits() string {
+func (s Scope) noteOnMissedEdits() string {
 	const snapshots = 200 // some objects and fields are drawn rarely
 	missed := generic.Without(s.Edits, Edit.isBuiltIn)
+	first, _ := s.startCluster() // checkSetup has reported an error
 	var drawn []Snapshot
 	draw := catching(new(error), func(t *rapid.T) { // the rules report a Draw that fails
 		at := s.Draw(t)
-		missed = generic.Without(missed, func(e Edit) bool { return s.reaches(e, at) })
+		missed = generic.Without(missed, func(e Edit) bool { return s.reaches(e, at, first) })
 		drawn = append(drawn, at)
 	})
 	for seed := 0; seed < snapshots && len(missed) > 0; seed++ {
@@ -38,21 +39,22 @@ func (s Subject) noteOnMissedEdits() string {
 }
 
 // reaches reports whether the edit can happen in a drawn snapshot as it does in Start.
-func (s Subject) reaches(e Edit, at Snapshot) bool {
+func (s Scope) reaches(e Edit, at, first Snapshot) bool {
 	targets := e.targets(at.Server, at.Workload)
 	if len(targets) == 0 { // the planner may create the object in a history
 		isInNamespace := e.Object.Namespace == "" || e.Object.Namespace == at.Workload.GetNamespace()
 		isOfChild := e.Object.Kind != plan.KindOf(at.Workload).Kind && strings.HasSuffix(e.Object.Name, at.Workload.GetName()+"-*")
 		return isInNamespace && isOfChild
 	}
-	if !slices.ContainsFunc(s.Start, e.changes) { // it may wait for a later state, so only a panic counts
+	changesStart := slices.ContainsFunc(e.targets(first.Server, first.Workload), e.changes)
+	if !changesStart { // it may wait for a later state, so only a panic counts
 		return slices.ContainsFunc(targets, func(current plan.Object) bool { return e.tryOn(current) != current })
 	}
 	undoesOther := func(other Edit) bool { return other.Object == e.Object && e.changes(other.tryOn(targets[0])) }
-	return slices.ContainsFunc(targets, e.changes) || slices.ContainsFunc(s.Edits, undoesOther)
+	return slices.ContainsFunc(targets, e.changes) || s.Budget.Edits > 1 && slices.ContainsFunc(s.Edits, undoesOther)
 }
 
-func (e Edit) changes(obj plan.Object) bool { return e.names(obj) && !isEquivalent(obj, e.tryOn(obj)) }
+func (e Edit) changes(obj plan.Object) bool { return !isEquivalent(obj, e.tryOn(obj)) }
 
 func (s Subject) howToReach(e Edit, drawn []Snapshot) string {
 	if slices.ContainsFunc(drawn, func(at Snapshot) bool { return len(e.targets(at.Server, at.Workload)) > 0 }) {

@@ -47,7 +47,7 @@ func TestNoteOnMissedEdits(t *testing.T) {
 		"an edit that undoes":  {subject: fromManifest("Deployment", isOn, switchOff, switchOn)},
 		"another object":       {subject: withEdit(plantest.DaemonSets(), cordon), want: `no Node "gpu-1", so add it in Draw`},
 	} {
-		note := plantest.NoteOnMissedEdits(plantest.Strict(test.subject))
+		note := plantest.NoteOnMissedEdits(plantest.Scope{Subject: plantest.Strict(test.subject), Budget: plantest.Budget{Edits: 2}})
 		if (note == "") != (test.want == "") || !strings.Contains(note, test.want) {
 			t.Errorf("%s: got %q, want %q", name, note, test.want)
 		}

@@ -10,7 +10,7 @@ import (
 var CheckEffects = Scope.checkEffects
 
 // NoteOnMissedEdits is the line that Check logs.
-var NoteOnMissedEdits = Subject.noteOnMissedEdits
+var NoteOnMissedEdits = Scope.noteOnMissedEdits
 
 // CheckHistoriesUntimed is CheckHistories with an output that does not depend on the clock. It
 // shortens a history to the end. Rapid would need minutes for that, so it shrinks nothing.

@@ -132,7 +132,7 @@ func TestAForgottenWakeIsFoundUnderAnyName(t *testing.T) {
 
 func TestAnEditGetsOnlyTheWorkloadThatItNames(t *testing.T) {
 	subject := fromManifest("Deployment", "", func(workload plan.Object) {
-		if workload.GetName() != "prod-cart" {
+		if workload.GetName() != "prod-cart" || workload.GetUID() == "" {
 			t.Errorf("the edit gets %s", workload.GetName())
 		}
 	})

@@ -16,12 +16,16 @@ import (
 // another name. A correct wrapper may then miss its ConfigMap or its container. So an error, a panic
 // and plans without an end are no failure here. Only work that comes without a wake-up is one.
 func (s Subject) checkWakeAfterOwnEdits(t *rapid.T) {
-	if s.wrapped == nil || !slices.ContainsFunc(s.Edits, s.isOwnEdit) {
+	if s.wrapped == nil {
+		return
+	}
+	start, edits := s.ownEdits()
+	if len(edits) == 0 {
 		return
 	}
 	at := s.Draw(t)
-	edits := generic.Filter(s.Edits, func(e Edit) bool { return s.isOwnEdit(e) && rapid.Bool().Draw(t, "edit") })
-	if catchPanic(func() error { return s.editAndRest(&at, edits) }) != nil {
+	edits = generic.Filter(edits, func(Edit) bool { return rapid.Bool().Draw(t, "edit") })
+	if catchPanic(func() error { return s.editAndRest(&at, start, edits) }) != nil {
 		return
 	}
 	atRest := s.tryPlan(at)
@@ -36,18 +40,24 @@ func (s Subject) checkWakeAfterOwnEdits(t *rapid.T) {
 	}
 }
 
-// isOwnEdit reports whether the user has written an edit for the workload of Start.
-func (s Subject) isOwnEdit(e Edit) bool {
-	return len(s.Start) > 0 && e.names(s.Start[0]) && !e.isBuiltIn()
+// ownEdits returns the stored workload of Start, and the edits that the user has written for it.
+func (s Subject) ownEdits() (start plan.Object, edits []Edit) {
+	first, err := Scope{Subject: Subject{Start: s.Start}}.startCluster()
+	if err != nil {
+		return nil, nil // the histories report that
+	}
+	return first.Workload, generic.Filter(s.Edits, func(e Edit) bool {
+		return slices.Contains(e.targets(first.Server, first.Workload), first.Workload) && !e.isBuiltIn()
+	})
 }
 
 // editAndRest edits the workload, and carries out plans until one is empty.
-func (s Subject) editAndRest(at *Snapshot, edits []Edit) error {
+func (s Subject) editAndRest(at *Snapshot, start plan.Object, edits []Edit) error {
 	for _, edit := range edits {
 		// An edit may fail the test for a workload that it does not name. So it changes Start[0], and
 		// the drawn workload gets the difference.
-		edited := edit.tryOn(s.Start[0])
-		drawn := generic.DeepCopy(patched(at.Workload, s.Start[0], edited))
+		edited := edit.tryOn(start)
+		drawn := generic.DeepCopy(patched(at.Workload, start, edited))
 		// The difference lacks a switch that is already on in Start.
 		drawn.SetLabels(labels.Merge(drawn.GetLabels(), edited.GetLabels()))
 		drawn.SetAnnotations(labels.Merge(drawn.GetAnnotations(), edited.GetAnnotations()))
