@@ -3,7 +3,6 @@ package plantest
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"pgregory.net/rapid"
 
@@ -43,7 +42,7 @@ func (s Scope) reaches(e Edit, at, first Snapshot) bool {
 	targets := e.targets(at.Server, at.Workload)
 	if len(targets) == 0 { // the planner may create the object in a history
 		isInNamespace := e.Object.Namespace == "" || e.Object.Namespace == at.Workload.GetNamespace()
-		isOfChild := e.Object.Kind != plan.KindOf(at.Workload).Kind && strings.HasSuffix(e.Object.Name, at.Workload.GetName()+"-*")
+		isOfChild := e.Object.Kind != plan.KindOf(at.Workload).Kind && e.Object.Name == at.Workload.GetName()+"-*"
 		return isInNamespace && isOfChild
 	}
 	changesStart := slices.ContainsFunc(e.targets(first.Server, first.Workload), e.changes)
@@ -65,7 +64,8 @@ func (s Subject) howToReach(e Edit, drawn []Snapshot) string {
 	own := s.Start[0]
 	isInOtherNamespace := own.GetNamespace() != "" && own.GetNamespace() != usual.GetNamespace()
 	if own.GetName() != usual.GetName() || isInOtherNamespace {
-		return fmt.Sprintf("in Start and Edits, give the workload the name %q, and use the namespace %q", usual.GetName(), usual.GetNamespace())
+		return fmt.Sprintf("in Start and Edits, give the workload the name %q, and use the namespace %q",
+			usual.GetName(), usual.GetNamespace())
 	}
 	return fmt.Sprintf("they have no %s %q, so add it in Draw", e.Object.Kind, e.Object.Name)
 }

@@ -29,6 +29,7 @@ func TestNoteOnMissedEdits(t *testing.T) {
 	labelPod := func(name string) plantest.Edit {
 		return plantest.EditOf("label", name, func(pod *corev1.Pod) { pod.Labels = nil })
 	}
+	prodWeb := fromManifest("ReplicaSet", "metadata: {name: prod-web}")
 	cordon := plantest.EditOf("cordon", "gpu-1", func(node *corev1.Node) { node.Spec.Unschedulable = true })
 
 	for name, test := range map[string]struct {
@@ -41,7 +42,7 @@ func TestNoteOnMissedEdits(t *testing.T) {
 		"another namespace":    {subject: fromManifest("Deployment", "metadata: {name: web}", switchOn)},
 		"pods of a history":    {subject: withEdit(plantest.CronJobs(), labelPod("tick-*"))},
 		"another name":         {subject: fromManifest("Job", "", switchOn, switchOn), want: `the name "train"`},
-		"pods of another name": {subject: withEdit(fromManifest("ReplicaSet", ""), labelPod("prod-cache-*")), want: `the name "web"`},
+		"pods of another name": {subject: withEdit(prodWeb, labelPod("prod-web-*")), want: `the name "web"`},
 		"a second container":   {subject: fromManifest("Deployment", builtInName, updateSecondImage), want: "only Start has"},
 		"a container by name":  {subject: fromManifest("Deployment", builtInName, updateGateway), want: "only Start has"},
 		"an edit that undoes":  {subject: fromManifest("Deployment", isOn, switchOff, switchOn)},
