@@ -64,7 +64,8 @@ func TestClaimsOfDeletedOwners(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			change := forecast.Change{Manifests: manifestsOf(t, c.change), Previous: manifestsOf(t, db+other), ApplyWith: cmp.Or(c.tool, "helm")}
+			change := forecast.Change{Manifests: manifestsOf(t, c.change), Previous: manifestsOf(t, db+other)}
+			change.ApplyWith = cmp.Or(c.tool, "helm")
 			if c.refusal != "" {
 				change.Refused = map[plan.Ref]string{plan.RefTo(change.Manifests[0]): c.refusal}
 			}

@@ -157,7 +157,9 @@ func TestValuesThatNoGeneratorDraws(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			scope := plantest.WrapperScope(subject, showing())
 			scope.Faults, scope.Budget = nil, plantest.Budget{Edits: 1, Ticks: 1}
-			scope.Sometimes = map[string]func(plantest.Snapshot) bool{"the rules see the workload": func(plantest.Snapshot) bool { return true }}
+			scope.Sometimes = map[string]func(plantest.Snapshot) bool{
+				"the rules see the workload": func(plantest.Snapshot) bool { return true },
+			}
 			if report := plantest.CheckStates(t, scope, 1000); !report.Complete {
 				t.Error(report)
 			}

@@ -13,8 +13,8 @@ import (
 )
 
 // checkWakeAfterOwnEdits gives a drawn workload the user's edits of Start[0], even if that has
-// another name. A correct wrapper may then miss its ConfigMap or its container. So an error, a panic
-// and plans without an end are no failure here. Only work that comes without a wake-up is one.
+// another name. A correct wrapper may then miss its ConfigMap or its container. So an error, a
+// panic and plans without an end are no failure here. Only work without a wake-up is one.
 func (s Subject) checkWakeAfterOwnEdits(t *rapid.T) {
 	if s.wrapped == nil {
 		return
