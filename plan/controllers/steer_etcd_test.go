@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/await"
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 )
 
@@ -125,6 +126,10 @@ func drainDuringRelease(r *etcdRun) {
 	r.release("etcd:2")
 	r.history.awaitDeletions(r.t, 1)
 	drainPod(r.t, r.db.cluster, r.db.set.Name, last)
+	// The eviction moves the leader. Steering then waits for a minute, and r.await would give up.
+	succeed(r.t, await.Until(50*time.Millisecond, 2*time.Minute, func() string {
+		return lacksImages(r.t, r.db.cluster, r.db.set.Name, "etcd:2", "etcd:2", "etcd:2")
+	}))
 	r.await("etcd:2")
 }
 
