@@ -52,7 +52,9 @@ var actions = map[string]func(*world) error{
 	"crashing image": broken("crashes", reasons.CrashLoopBackOff, reasons.ContainerFailed),
 	"unready image":  broken("unready", reasons.ReadinessProbeFailed),
 	"undo":           undo(0),
-	"restart":        edit(func(w *world, obj plan.Object) (plan.Object, error) { return workloads.Restart(obj, w.Now()) }),
+	"restart": blame(edit(func(w *world, obj plan.Object) (plan.Object, error) {
+		return workloads.Restart(obj, w.Now())
+	}), reasons.ManualActionRequired),
 
 	"pause":   blame(pause(true), reasons.Paused),
 	"resume":  pause(false),
