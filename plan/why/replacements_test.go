@@ -1,0 +1,49 @@
+package why
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
+)
+
+// TestLostPod: a lost pod makes a ReplicaSet stuck only if its replacement gives no hope.
+func TestLostPod(t *testing.T) {
+	// A pod that has been unready for its whole age was never ready.
+	evicted := func(name string, age, unready float64) string {
+		return podYAML(name, "n1", age, fmt.Sprintf(
+			"phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.', startTime: %q, %s",
+			minutesAgo(age), unreadySince(unready)))
+	}
+	rejected := podYAML("web-a", "n1", 0.1, "phase: Failed, reason: OutOfcpu, message: 'Pod was rejected: no room'")
+	starting, slow := podYAML("web-z", "n1", 0.1, "phase: Pending"), podYAML("web-z", "n1", 3, neverReady(3))
+	hangs := podYAML("web-z", "n1", 10, neverReady(10))
+	for name, c := range map[string]struct {
+		pods   []string
+		state  State
+		reason Reason // empty if it does not matter
+	}{
+		"the replacement starts":      {[]string{evicted("web-a", 50, 0.1), starting}, OnItsWay, reasons.Evicted},
+		"the replacement is slow":     {[]string{evicted("web-a", 50, 3), slow}, OnItsWay, ""},
+		"one pod was rejected":        {[]string{rejected, starting}, OnItsWay, reasons.RejectedByNode},
+		"two pods were ready":         {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 0.1), starting}, OnItsWay, reasons.Evicted},
+		"the first loss was long ago": {[]string{evicted("web-a", 500, 400), evicted("web-b", 1, 1), starting}, OnItsWay, reasons.Evicted},
+		"two pods were never ready":   {[]string{evicted("web-a", 8, 8), evicted("web-b", 4, 4), starting}, Stuck, reasons.Evicted},
+		"the replacement hangs":       {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 10), hangs}, Stuck, reasons.Evicted},
+	} {
+		t.Run(name, func(t *testing.T) {
+			saved, err := snapshot.Read([]byte(strings.Join(append(c.pods, workloadYAML("ReplicaSet", 1, "")), "\n---\n")))
+			if err != nil {
+				t.Fatal(err)
+			}
+			cluster := snapshot.New(evidenceTime, saved.List("", "")...)
+			answer := Explain(cluster, plan.Ref{Kind: "ReplicaSet", Namespace: "shop", Name: "web"})
+			if answer.State != c.state || c.reason != "" && answer.Reason != c.reason {
+				t.Errorf("want %s %s, got the reason %s:\n%s", c.state, c.reason, answer.Reason, answer)
+			}
+		})
+	}
+}
