@@ -71,7 +71,7 @@ func (r reinstall) followManual() {
 	r.expectOldFilesAfterRestart()
 }
 
-// followManualAfterEmptyStart also needs the last step of the recipe, which has to keep the new data.
+// followManualAfterEmptyStart also needs the last step of the recipe, which must keep the new data.
 func (r reinstall) followManualAfterEmptyStart() {
 	for _, m := range r.members {
 		r.addVolume(m.volume+"-new", m.claim)
