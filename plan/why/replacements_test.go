@@ -32,7 +32,10 @@ func TestLostPod(t *testing.T) {
 		"two pods were ready":         {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 0.1), starting}, OnItsWay, reasons.Evicted},
 		"the first loss was long ago": {[]string{evicted("web-a", 500, 400), evicted("web-b", 1, 1), starting}, OnItsWay, reasons.Evicted},
 		"two pods were never ready":   {[]string{evicted("web-a", 8, 8), evicted("web-b", 4, 4), starting}, Stuck, reasons.Evicted},
-		"the replacement hangs":       {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 10), hangs}, Stuck, reasons.Evicted},
+		"three pods were ready": {
+			[]string{evicted("web-a", 36, 24), evicted("web-b", 24, 12), evicted("web-c", 12, 0.1), starting}, Stuck, reasons.Evicted,
+		},
+		"the replacement hangs": {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 10), hangs}, Stuck, reasons.Evicted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			saved, err := snapshot.Read([]byte(strings.Join(append(c.pods, workloadYAML("ReplicaSet", 1, "")), "\n---\n")))

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
@@ -18,9 +19,9 @@ func awaitReplacement(cluster *subject.Cluster, workload plan.Object, causes []p
 		return
 	}
 	for _, cause := range causes {
-		if p := cluster.PodOf(workload, cause.pod); isReplaced(p) && !keepsLosingUnreadyPods(p) {
+		if p := cluster.PodOf(workload, cause.pod); isReplaced(p) && !willBeLostAgain(p) {
 			cause.Transient = true
-			cause.Add("a new pod replaces the failed pod")
+			cause.Add("a newer pod is not ready yet")
 		}
 	}
 }
@@ -39,14 +40,15 @@ func isReplaced(p subject.Pod) bool {
 	})
 }
 
-// keepsLosingUnreadyPods reports whether a failed pod is not known to have been ready, and an
-// older pod was lost, too. Then the next pod will probably end in the same way.
-func keepsLosingUnreadyPods(p subject.Pod) bool {
+// willBeLostAgain reports whether the replacement of a failed pod will probably end in the same
+// way. A pod that was ready gets more attempts than a pod that never was.
+func willBeLostAgain(p subject.Pod) bool {
+	lost := p.Cluster.Evidence(p.Workload).Lost
 	unreadySince := pods.Condition(p.Pod, corev1.PodReady).LastTransitionTime
-	if wasReady := p.Status.StartTime.Before(&unreadySince); wasReady {
-		return false
+	wasReady := p.Status.StartTime.Before(&unreadySince)
+	isOlder := func(other *corev1.Pod) bool { return other.CreationTimestamp.Before(&p.CreationTimestamp) }
+	if !wasReady && slices.ContainsFunc(lost, isOlder) {
+		return true
 	}
-	return slices.ContainsFunc(p.Cluster.Evidence(p.Workload).Lost, func(lost *corev1.Pod) bool {
-		return lost.CreationTimestamp.Before(&p.CreationTimestamp)
-	})
+	return len(lost) >= subject.ManyFailures*int(objects.Replicas(p.Workload))
 }
