@@ -149,3 +149,23 @@ func TestSurgeOnOneNode(t *testing.T) {
 		}
 	}
 }
+
+// TestRollbackOnFullNodes: a rollback is suggested only if it can bring more working pods.
+func TestRollbackOnFullNodes(t *testing.T) {
+	const tooMany = "scale too high, most may be down, 1h, "
+	for name, c := range map[string]struct {
+		history string
+		helps   bool
+	}{
+		"the old pods are alike":   {tooMany + "version 2", false},
+		"they are smaller":         {tooMany + "needs 3 CPUs, 2m, scale to 40", true},
+		"they may use other nodes": {tooMany + "a node has an SSD, needs an SSD", true},
+		"only they work":           {tooMany + "unready image", true},
+		"all of them still run":    {"scale to 11, surge, a long minReadySeconds, 1h, version 2, 20s, pause, most may be down", true},
+	} {
+		answer := after(t, "Deployment", c.history).answerAfter(7 * time.Minute)
+		if answer.Reason == "" || strings.Contains(answer.String(), "rollout undo") != c.helps {
+			t.Errorf("%s: want a cause, and a rollback: %t\n%s", name, c.helps, answer)
+		}
+	}
+}

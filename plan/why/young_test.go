@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
@@ -43,10 +45,17 @@ var moreActions = map[string]func(*world) error{
 		obj.(*batchv1.Job).Spec.Parallelism = new(int32(1))
 		return obj, nil
 	}),
-	"no quota": setQuota(func(int64) int64 { return 0 }),
+	"scale to 40": scale(40),
+	"scale to 11": scale(11),
+	"a long minReadySeconds": edit(func(_ *world, obj plan.Object) (plan.Object, error) {
+		obj.(*appsv1.Deployment).Spec.MinReadySeconds = 500
+		return obj, nil
+	}),
+	"most may be down": surge(intstr.FromInt32(2), intstr.FromInt32(14)),
+	"no quota":         setQuota(func(int64) int64 { return 0 }),
 }
 
-// after returns a world in which some actions, separated by commas, have just happened.
+// after returns a world in which some actions and pauses, separated by commas, have just happened.
 func after(t *testing.T, kind, history string) *world {
 	w, err := newWorld(kind)
 	if err != nil {
@@ -58,6 +67,10 @@ func after(t *testing.T, kind, history string) *world {
 
 func (w *world) do(t *testing.T, history string) {
 	for step := range strings.SplitSeq(history, ", ") {
+		if pause, err := time.ParseDuration(step); err == nil {
+			w.Advance(pause)
+			continue
+		}
 		action := actions[step]
 		if action == nil {
 			action = moreActions[step]

@@ -7,8 +7,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/objects"
+	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/why/internal/fix"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -18,6 +21,10 @@ import (
 // Without a number, kubectl goes back to the version before this one, which may never have run.
 func (p Pod) Undo() fix.Commands {
 	old := generic.Filter(p.oldPods(), func(pod *corev1.Pod) bool { return IsSteady(pod, p.Now()) })
+	needsNewPods := len(old) > 0 && len(old) < int(objects.Replicas(p.Workload))
+	if needsNewPods && p.lacksOnlyNode() && p.Cluster.Knows("Node") {
+		old = generic.Without(old, p.fitsNoBetter)
+	}
 	if len(old) == 0 {
 		return nil
 	}
@@ -40,4 +47,26 @@ func (p Pod) Undo() fix.Commands {
 			Then(command)
 	}
 	return command
+}
+
+// lacksOnlyNode reports whether a pod has no node, and other pods of its revision work.
+func (p Pod) lacksOnlyNode() bool {
+	return p.Spec.NodeName == "" && slices.ContainsFunc(p.Cluster.Evidence(p.Workload).Steady, p.HasSameController)
+}
+
+// fitsNoBetter reports whether a pod of an old revision is at least as large as this pod, and would
+// find no node in its place. A rollback to that revision would get stuck in the same way.
+func (p Pod) fitsNoBetter(old *corev1.Pod) bool {
+	type revisions struct{ current, old types.UID }
+	return Memo(p.Cluster, revisions{objects.ControllerOf(p.Pod), objects.ControllerOf(old)}, func() bool {
+		oldRequests := nodematch.Requests(&old.Spec)
+		for name, request := range nodematch.Requests(&p.Spec) {
+			if request.Cmp(oldRequests[name]) > 0 {
+				return false
+			}
+		}
+		substitute := &corev1.Pod{ObjectMeta: p.ObjectMeta, Spec: old.Spec}
+		substitute.Labels = old.Labels
+		return len(p.Cluster.Scheduling().Fit(substitute).Nodes()) == 0
+	})
 }
