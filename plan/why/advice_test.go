@@ -157,7 +157,8 @@ func TestRollbackOnFullNodes(t *testing.T) {
 		history string
 		helps   bool
 	}{
-		"the old pods are alike":   {tooMany + "version 2", false},
+		"the old pods are alike":   {"restart, 1s, scale too high", false},
+		"they can preempt":         {"a high priority, 1h, scale to 8, 1h, other pods, 1m, no priority, 1s, other pods", true},
 		"they are smaller":         {tooMany + "needs 3 CPUs, 2m, scale to 40", true},
 		"they may use other nodes": {tooMany + "a node has an SSD, needs an SSD", true},
 		"only they work":           {tooMany + "unready image", true},

@@ -11,6 +11,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/internal/reasons"
@@ -45,6 +47,26 @@ var moreActions = map[string]func(*world) error{
 		obj.(*batchv1.Job).Spec.Parallelism = new(int32(1))
 		return obj, nil
 	}),
+	"a high priority": func(w *world) error {
+		if _, err := w.Create(&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 1000}); err != nil {
+			return err
+		}
+		return editTemplate(func(pod *corev1.PodSpec) { pod.PriorityClassName = "high" })(w)
+	},
+	"no priority": editTemplate(func(pod *corev1.PodSpec) { pod.PriorityClassName = "" }),
+	"other pods": func(w *world) error {
+		for range 3 {
+			pod := &corev1.Pod{
+				ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, GenerateName: "batch-"},
+				Spec:       template("").Spec,
+			}
+			if _, err := w.Create(pod); err != nil {
+				return err
+			}
+		}
+		return nil
+	},
+	"scale to 8":  scale(8),
 	"scale to 40": scale(40),
 	"scale to 11": scale(11),
 	"a long minReadySeconds": edit(func(_ *world, obj plan.Object) (plan.Object, error) {

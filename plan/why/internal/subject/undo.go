@@ -59,6 +59,9 @@ func (p Pod) lacksOnlyNode() bool {
 func (p Pod) fitsNoBetter(old *corev1.Pod) bool {
 	type revisions struct{ current, old types.UID }
 	return Memo(p.Cluster, revisions{objects.ControllerOf(p.Pod), objects.ControllerOf(old)}, func() bool {
+		if generic.Deref(old.Spec.Priority, 0) > generic.Deref(p.Spec.Priority, 0) { // it may preempt other pods
+			return false
+		}
 		oldRequests := nodematch.Requests(&old.Spec)
 		for name, request := range nodematch.Requests(&p.Spec) {
 			if request.Cmp(oldRequests[name]) > 0 {
