@@ -30,7 +30,7 @@ func (w *world) followAdvice(answer why.Answer) error {
 			if !remedy.Changes {
 				continue
 			}
-			if err := w.carryOut(remedy.Command, answer.Reason); err != nil {
+			if err := w.carryOut(remedy.Command, reasonOf(remedy, answer)); err != nil {
 				return fmt.Errorf("the advice does not work: %s: %w: %s", remedy, err, answer)
 			}
 			// The commands are alternatives, except those that prepare the next one.
@@ -68,6 +68,20 @@ var corrections = map[why.Reason]func(*corev1.PodSpec){
 	reasons.HostPortConflict:      func(pod *corev1.PodSpec) { pod.Containers[0].Ports = nil },
 	reasons.VolumeInUse:           func(pod *corev1.PodSpec) { pod.Volumes = nil },
 	reasons.CrashLoopBackOff:      func(pod *corev1.PodSpec) { pod.Containers[0].Image = "web:1" },
+}
+
+// reasonOf returns what a remedy is about. No edit repairs a dead node. So an edit in such an
+// answer is about what keeps the pod from the other nodes, and its note has to name that.
+func reasonOf(remedy why.Remedy, answer why.Answer) why.Reason {
+	if answer.Reason == reasons.NodeNotReady {
+		switch note := strings.ToLower(remedy.String()); {
+		case strings.Contains(note, "add a toleration"):
+			return reasons.UntoleratedTaint
+		case strings.Contains(note, "lower the cpu request"):
+			return reasons.InsufficientResources
+		}
+	}
+	return answer.Reason
 }
 
 // carryOut does what a command of kubectl does. It is an error if the command names an object that
