@@ -52,6 +52,11 @@ func awaited(cluster *subject.Cluster, wait plan.Wait, workload plan.Object, chi
 		if !isHeld {
 			children = cluster.Below(current)
 		}
+	case *appsv1.StatefulSet:
+		// While it waits for a live pod, a failed pod only waits for its turn to be replaced.
+		if workload.Spec.PodManagementPolicy != appsv1.ParallelPodManagement && wait.Object.Kind == "Pod" {
+			mayHaveFailed = false
+		}
 	case *batchv1.CronJob:
 		for _, job := range activeRuns(cluster, workload) {
 			result, _ := subject.PlanAt(cluster, job, cluster.Now())
