@@ -38,15 +38,40 @@ func TestLostPod(t *testing.T) {
 		"the replacement hangs": {[]string{evicted("web-a", 50, 20), evicted("web-b", 20, 10), hangs}, Stuck, reasons.Evicted},
 	} {
 		t.Run(name, func(t *testing.T) {
-			saved, err := snapshot.Read([]byte(strings.Join(append(c.pods, workloadYAML("ReplicaSet", 1, "")), "\n---\n")))
-			if err != nil {
-				t.Fatal(err)
-			}
-			cluster := snapshot.New(evidenceTime, saved.List("", "")...)
-			answer := Explain(cluster, plan.Ref{Kind: "ReplicaSet", Namespace: "shop", Name: "web"})
+			answer := explainWeb(t, "ReplicaSet", 1, c.pods)
 			if answer.State != c.state || c.reason != "" && answer.Reason != c.reason {
 				t.Errorf("want %s %s, got the reason %s:\n%s", c.state, c.reason, answer.Reason, answer)
 			}
 		})
 	}
+}
+
+// TestFailedPodBehindAnother: an ordered StatefulSet replaces web-1 only once web-0 is ready.
+func TestFailedPodBehindAnother(t *testing.T) {
+	const message = "The node was low on resource: memory."
+	for losses, want := range map[int]State{1: OnItsWay, 3: Stuck} {
+		documents := []string{
+			podYAML("web-0", "n1", 1, neverReady(1)),
+			podYAML("web-1", "n1", 50, "phase: Failed, reason: Evicted, message: '"+message+"'"),
+		}
+		for i := range losses {
+			ago := float64(1 + 11*i)
+			ofOwnPod := strings.NewReplacer("uid: web-0", fmt.Sprint("uid: lost-", i), "web-0.Evicted", fmt.Sprint("lost-", i))
+			documents = append(documents, ofOwnPod.Replace(eventYAML("Pod/web-0", "Warning Evicted", message, 1, ago, ago)))
+		}
+		if answer := explainWeb(t, "StatefulSet", 2, documents); answer.State != want {
+			t.Errorf("web-0 was lost %d times, want %s:\n%s", losses, want, answer)
+		}
+	}
+}
+
+// explainWeb answers for the workload web, which gets the pods among the documents.
+func explainWeb(t *testing.T, kind string, replicas int, documents []string) Answer {
+	t.Helper()
+	text := strings.Join(append(documents, workloadYAML(kind, replicas, "")), "\n---\n")
+	saved, err := snapshot.Read([]byte(strings.ReplaceAll(text, "ReplicaSet", kind)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Explain(snapshot.New(evidenceTime, saved.List("", "")...), plan.Ref{Kind: kind, Namespace: "shop", Name: "web"})
 }

@@ -3,9 +3,11 @@ package controllers
 import (
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
@@ -51,4 +53,14 @@ func willBeLostAgain(p subject.Pod) bool {
 		return true
 	}
 	return len(lost) >= subject.ManyFailures*int(objects.Replicas(p.Workload))
+}
+
+// delaysReplacements reports whether the failed pods of an ordered StatefulSet only wait for their
+// turn behind a live pod. If that pod is itself lost again and again, they show the cause.
+func delaysReplacements(cluster *subject.Cluster, set *appsv1.StatefulSet, wait plan.Wait) bool {
+	if set.Spec.PodManagementPolicy == appsv1.ParallelPodManagement || wait.Object.Kind != "Pod" {
+		return false
+	}
+	isAwaited := func(pod *corev1.Pod) bool { return pod.Name == wait.Object.Name }
+	return len(generic.Filter(cluster.Evidence(set).Lost, isAwaited)) < subject.ManyFailures
 }

@@ -53,10 +53,7 @@ func awaited(cluster *subject.Cluster, wait plan.Wait, workload plan.Object, chi
 			children = cluster.Below(current)
 		}
 	case *appsv1.StatefulSet:
-		// While it waits for a live pod, a failed pod only waits for its turn to be replaced.
-		if workload.Spec.PodManagementPolicy != appsv1.ParallelPodManagement && wait.Object.Kind == "Pod" {
-			mayHaveFailed = false
-		}
+		mayHaveFailed = mayHaveFailed && !delaysReplacements(cluster, workload, wait)
 	case *batchv1.CronJob:
 		for _, job := range activeRuns(cluster, workload) {
 			result, _ := subject.PlanAt(cluster, job, cluster.Now())
