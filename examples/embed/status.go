@@ -22,6 +22,8 @@ func setStatus(db *Database, workload plan.Object) {
 	switch rollout := workloads.Status(set); {
 	case !rollout.Done:
 		ready.Reason, ready.Message = "WaitingForPods", rollout.Message
+	case set.Status.ReadyReplicas < db.Spec.Replicas: // with OnDelete or Recreate, Done is always true
+		ready.Reason, ready.Message = "WaitingForPods", "Waiting for pods to be ready"
 	case set.Status.Replicas > db.Spec.Replicas: // Done also counts the pods that are to be deleted
 		ready.Reason, ready.Message = "ScalingDown", "Waiting for surplus pods to be deleted"
 	default:

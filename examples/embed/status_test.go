@@ -43,3 +43,18 @@ func TestReady(t *testing.T) {
 		}
 	}
 }
+
+// A copy of the example may choose another update strategy. If Ready waited for people to replace
+// the old pods, Helm would time out.
+func TestReadyWithOnDelete(t *testing.T) {
+	for pods, want := range map[int32]corev1.ConditionStatus{0: corev1.ConditionFalse, 2: corev1.ConditionTrue} {
+		db := &Database{ObjectMeta: metav1.ObjectMeta{Generation: 1}, Spec: DatabaseSpec{Replicas: 2}}
+		set := statefulSet(db)
+		set.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
+		set.Status = appsv1.StatefulSetStatus{ObservedGeneration: 1, Replicas: pods, ReadyReplicas: pods}
+		setStatus(db, set)
+		if got := db.Status.Conditions[0].Status; got != want {
+			t.Errorf("with %d old pods, Ready is %s", pods, got)
+		}
+	}
+}

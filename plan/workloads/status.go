@@ -12,8 +12,9 @@ type RolloutStatus struct {
 	// Message is the sentence that "kubectl rollout status" prints. It is empty if Err is set.
 	Message string
 	// Err is the error with which "kubectl rollout status" ends. If Done is false, the rollout has
-	// failed. If Done is true, the update strategy is OnDelete: users replace the pods, so there is
-	// nothing to wait for.
+	// failed. If Done is true, the update strategy is OnDelete, or a StatefulSet's Recreate. Done
+	// then says nothing about the pods: it is true even if none runs. To learn whether all pods are
+	// updated and ready, pass a copy of the workload without spec.updateStrategy.
 	Err error
 }
 
