@@ -152,6 +152,7 @@ func (c *Cluster) Settle() {
 
 // RolledOut waits until a workload is rolled out, or a Job is complete. The test fails if the
 // cluster becomes idle before that. The failure message shows what happened to the workload.
+// With the update strategy OnDelete, all pods have to be ready, but may have an old template.
 func (c *Cluster) RolledOut(workload client.Object) {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
@@ -183,7 +184,7 @@ func (c *Cluster) RolledOut(workload client.Object) {
 func (c *Cluster) refusal(ref plan.Ref) string {
 	c.t.Helper()
 	workload := cluster.Find(c.read(cluster.Simulated), ref)
-	if workload == nil || workloads.Status(workload).Done {
+	if workload == nil || cluster.IsRolledOut(workload) {
 		return ""
 	}
 	var events corev1.EventList

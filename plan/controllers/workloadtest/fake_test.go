@@ -44,6 +44,11 @@ func TestFakeFinish(t *testing.T) {
 	testFinish(t, c, workloadtest.Fake(t, c))
 }
 
+func TestFakeOnDelete(t *testing.T) {
+	c := fake.NewClientBuilder().Build()
+	testOnDelete(t, c, workloadtest.Fake(t, c))
+}
+
 // What a subtest sets for an image ends with it.
 func TestFakeSubtests(t *testing.T) {
 	d := deployment(1, "web")

@@ -26,6 +26,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // TestMain tells envtest where the programs are. The first time it builds them.
@@ -159,6 +160,29 @@ func testKinds(t *testing.T, c client.Client, cluster cluster) {
 				}
 			}
 		})
+	}
+}
+
+// testOnDelete checks that a workload with OnDelete needs ready pods, but no updated ones.
+func testOnDelete(t *testing.T, c client.Client, cluster cluster) {
+	set := &appsv1.StatefulSet{ObjectMeta: named, Spec: appsv1.StatefulSetSpec{Selector: selector, Template: template("old")}}
+	ds := &appsv1.DaemonSet{ObjectMeta: named, Spec: appsv1.DaemonSetSpec{Selector: selector, Template: template("old")}}
+	set.Spec.UpdateStrategy.Type, ds.Spec.UpdateStrategy.Type = "OnDelete", "OnDelete"
+	for _, workload := range []client.Object{set, ds} {
+		cluster.Image("old", workloadtest.NeverReady)
+		check(t, c.Create(t.Context(), workload))
+		cluster.Settle()
+		if cluster.Why(workload) == "" {
+			t.Errorf("%T is rolled out without a ready pod", workload)
+		}
+		cluster.Image("old", workloadtest.ReadyAfter(0))
+		edit := client.MergeFrom(workload.DeepCopyObject().(client.Object))
+		workloads.Template(workload).Spec.Containers[0].Image = "new"
+		check(t, c.Patch(t.Context(), workload, edit))
+		cluster.RolledOut(workload)
+		expect(t, podsOf(t, c), "map[old Ready:1]")
+		check(t, c.Delete(t.Context(), workload))
+		cluster.Settle()
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,13 +37,33 @@ func WorkloadRef(t testing.TB, workload client.Object) plan.Ref {
 // all the time that it needs.
 const usualTime = 5 * time.Minute
 
+// IsRolledOut judges each update strategy as a rolling update. For the others, [workloads.Status]
+// says Done even if no pod runs. With OnDelete, old pods may stay, as they may below a partition.
+func IsRolledOut(workload plan.Object) bool {
+	if status := workloads.Status(workload); status.Err == nil {
+		return status.Done
+	}
+	rolling := workload.DeepCopyObject().(plan.Object)
+	switch set := rolling.(type) {
+	case *appsv1.StatefulSet:
+		if set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType {
+			set.Status.UpdatedReplicas = set.Status.Replicas
+		}
+		set.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{}
+	case *appsv1.DaemonSet:
+		set.Status.UpdatedNumberScheduled = set.Status.DesiredNumberScheduled
+		set.Spec.UpdateStrategy = appsv1.DaemonSetUpdateStrategy{}
+	}
+	return workloads.Status(rolling).Done
+}
+
 // WhyNot says what keeps a workload from where it should be. It is empty if nothing does.
 func WhyNot(view components.View, history []sim.Write, ref plan.Ref, now time.Time) string {
 	stored := Find(view, ref)
 	if stored == nil {
 		return whyGone(history, ref)
 	}
-	if workloads.Status(stored).Done {
+	if IsRolledOut(stored) {
 		return ""
 	}
 	var objects []plan.Object
