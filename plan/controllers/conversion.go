@@ -53,9 +53,12 @@ func fillMetadata(workload, obj plan.Object) {
 	workload.SetGeneration(cmp.Or(workload.GetGeneration(), obj.GetGeneration()))
 	workload.SetResourceVersion(cmp.Or(workload.GetResourceVersion(), obj.GetResourceVersion()))
 	// If Workload has copied the timestamps, it may have cleared the deletionTimestamp on purpose.
-	if workload.GetCreationTimestamp().Time.IsZero() {
+	switch created := workload.GetCreationTimestamp().Time; {
+	case created.IsZero():
 		workload.SetCreationTimestamp(obj.GetCreationTimestamp())
 		workload.SetDeletionTimestamp(obj.GetDeletionTimestamp())
+	case !created.Equal(obj.GetCreationTimestamp().Time): // as in a manifest from "kubectl get"
+		workload.SetDeletionTimestamp(cmp.Or(workload.GetDeletionTimestamp(), obj.GetDeletionTimestamp()))
 	}
 }
 
