@@ -71,6 +71,10 @@ func (c *Cluster) FailJob(job *batchv1.Job, reason string) {
 func (c *Cluster) SetPodReady(pod *corev1.Pod, ready bool) {
 	c.t.Helper()
 	checkPod(c.t, pod)
+	if pod.UID == "" {
+		pod = pod.DeepCopy()
+		c.check(c.client.Get(c.ctx, client.ObjectKeyFromObject(pod), pod))
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.kubelets.Ready[pod.UID] = ready
