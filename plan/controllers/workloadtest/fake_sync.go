@@ -180,14 +180,26 @@ func selectByUID(job *batchv1.Job, uid types.UID) {
 // provideClasses makes sure that the claims of an object get volumes, whatever class they ask for.
 func (c *FakeCluster) provideClasses(obj plan.Object) {
 	var claims []corev1.PersistentVolumeClaim
+	var volumes []corev1.Volume
+	if template := workloads.Template(obj); template != nil {
+		volumes = template.Spec.Volumes
+	}
 	switch obj := obj.(type) {
+	case *corev1.Pod:
+		volumes = obj.Spec.Volumes
 	case *corev1.PersistentVolumeClaim:
-		if obj.Spec.StorageClassName == nil {
+		if cluster.ClassName(obj) == nil {
 			obj.Spec.StorageClassName = new(cluster.DefaultClass)
 		}
 		claims = append(claims, *obj)
 	case *appsv1.StatefulSet:
-		claims = obj.Spec.VolumeClaimTemplates
+		claims = append(claims, obj.Spec.VolumeClaimTemplates...)
+	}
+	for _, volume := range volumes {
+		if volume.Ephemeral != nil && volume.Ephemeral.VolumeClaimTemplate != nil {
+			template := volume.Ephemeral.VolumeClaimTemplate
+			claims = append(claims, corev1.PersistentVolumeClaim{ObjectMeta: template.ObjectMeta, Spec: template.Spec})
+		}
 	}
 	for i := range claims {
 		if class := cluster.MissingClass(c.state(), &claims[i]); class != nil {

@@ -22,9 +22,17 @@ func Provide(view components.View) (result plan.Result) {
 // DefaultClass is the storage class of claims that ask for none.
 const DefaultClass = "standard"
 
+// ClassName returns the class that a claim asks for. An old annotation comes before the field.
+func ClassName(claim *corev1.PersistentVolumeClaim) *string {
+	if name, isAnnotated := claim.Annotations[corev1.BetaStorageClassAnnotation]; isAnnotated {
+		return &name
+	}
+	return claim.Spec.StorageClassName
+}
+
 // MissingClass returns the storage class that a claim asks for, or nil if it exists.
 func MissingClass(view components.View, claim *corev1.PersistentVolumeClaim) *storagev1.StorageClass {
-	name := claim.Spec.StorageClassName
+	name := ClassName(claim)
 	if name == nil || *name == "" || Find(view, plan.Ref{Kind: "StorageClass", Name: *name}) != nil {
 		return nil
 	}

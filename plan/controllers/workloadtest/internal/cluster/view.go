@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -63,9 +62,9 @@ func (v View) Add(kind schema.GroupVersionKind, objects []plan.Object) {
 // RootCertificate is a ConfigMap that every namespace has in a real cluster.
 const RootCertificate = "kube-root-ca.crt"
 
-// HasSource reports whether a Secret or a ConfigMap exists that a pod needs.
+// HasSource reports whether a Secret, a ConfigMap or a CSIDriver exists that a pod needs.
 func (v View) HasSource(ref plan.Ref) bool {
-	ref.Kind = corev1.SchemeGroupVersion.WithKind(ref.Kind).String()
+	ref.Kind = schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).String()
 	return ref.Name == RootCertificate || Find(v, ref) != nil
 }
 
