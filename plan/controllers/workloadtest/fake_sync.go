@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -53,7 +54,15 @@ func (c *FakeCluster) pull() {
 		return cmp.Compare(min(len(b.GetUID()), 1), min(len(a.GetUID()), 1))
 	})
 	for _, obj := range changed {
+		c.known[cluster.RefOf(obj)] = obj
+	}
+	for _, obj := range changed {
 		c.pullObject(obj)
+	}
+	for _, obj := range changed {
+		if ds, isDaemonSet := obj.(*appsv1.DaemonSet); isDaemonSet {
+			c.countTemplate(cluster.RefOf(ds))
+		}
 	}
 	c.findDependents()
 	c.collectDependents()
@@ -110,7 +119,6 @@ func (c *FakeCluster) pullDeletion(ref plan.Ref) {
 func (c *FakeCluster) pullObject(obj plan.Object) {
 	c.t.Helper()
 	ref := cluster.RefOf(obj)
-	c.known[ref] = obj
 	sent := c.forSimulation(obj)
 	c.provideClasses(sent)
 	stored, err := c.validate(c.state(), sent) // the state is a copy: what happens to it has no consequences
@@ -125,6 +133,30 @@ func (c *FakeCluster) pullObject(obj plan.Object) {
 	if obj.GetDeletionTimestamp() != nil && stored.GetDeletionTimestamp() == nil {
 		c.check(c.sim.Delete(ref, metav1.DeleteOptions{}))
 	}
+}
+
+// countTemplate gives the new template of a DaemonSet a number that no pod has, as an API server
+// does. A new simulation has not seen the update, and would take the old pods for updated ones.
+func (c *FakeCluster) countTemplate(ref plan.Ref) {
+	c.t.Helper()
+	state := c.state()
+	ds, exists := cluster.Find(state, ref).(*appsv1.DaemonSet)
+	if !exists {
+		return
+	}
+	number, err := strconv.Atoi(ds.Annotations[appsv1.DeprecatedTemplateGeneration])
+	history := workloads.History(ds, state.List("ControllerRevision", ds.Namespace))
+	if err != nil || len(history) == 0 || equality.Semantic.DeepEqual(history[len(history)-1].Template, ds.Spec.Template) {
+		return
+	}
+	for _, pod := range state.List("Pod", ds.Namespace) {
+		if used, err := strconv.Atoi(pod.GetLabels()["pod-template-generation"]); err == nil && metav1.IsControlledBy(pod, ds) {
+			number = max(number, used+1)
+		}
+	}
+	ds = ds.DeepCopy()
+	ds.Annotations[appsv1.DeprecatedTemplateGeneration] = strconv.Itoa(number)
+	c.check(c.sim.Load(ds))
 }
 
 // forSimulation returns a copy of an object that the simulation can store.
@@ -225,9 +257,13 @@ func (c *FakeCluster) replaceOwners(obj plan.Object) {
 	for i := range owners {
 		ref := &owners[i]
 		isSimulated := slices.Contains(cluster.Simulated, schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind))
-		if stored, err := c.state().Get(plan.Ref{Kind: ref.Kind, Namespace: obj.GetNamespace(), Name: ref.Name}); err == nil && isSimulated {
+		name := plan.Ref{APIVersion: ref.APIVersion, Kind: ref.Kind, Namespace: obj.GetNamespace(), Name: ref.Name}
+		if stored, err := c.state().Get(name); err == nil && isSimulated {
 			ref.UID = cmp.Or(ref.UID, stored.GetUID())
 			continue
+		}
+		if known := c.known[name]; known != nil && ref.UID != "" && ref.UID == known.GetUID() {
+			continue // the owner is pulled later, as the pod of a claim is
 		}
 		standIn := strings.Join([]string{ref.APIVersion, ref.Kind, obj.GetNamespace(), ref.Name, string(ref.UID)}, "/")
 		c.owners[types.UID(standIn)] = owner{*ref, obj.GetNamespace()}
