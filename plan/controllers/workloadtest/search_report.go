@@ -45,7 +45,10 @@ func (s *search) reportReference(r *run) {
 	s.Report = fmt.Sprintf("%s:\n\n%s%s", title, describeRun(r), hint)
 	if r.operator.Life() != nil {
 		s.Report += "\n\n" + s.howToReplay(r)
-		s.noteWaits(r)
+		// A pod that is on its way would count as stuck. But a timed scenario may never be idle.
+		if r.phase.isTimed() || r.world.cluster.next().IsZero() {
+			s.noteWaits(r)
+		}
 	}
 }
 
