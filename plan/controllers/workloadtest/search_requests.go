@@ -81,9 +81,20 @@ func (q requests) write(verb string, sent any, isLocked bool, send func() error)
 		err = q.inject(r.hooks.afterRequest, a)
 	}
 	if err != nil { // without a response, the operator learns neither the name nor the resourceVersion
-		reflect.ValueOf(target).Elem().Set(reflect.ValueOf(original).Elem())
+		reset(target, original)
 	}
 	return err
+}
+
+// reset gives an object the content of its earlier copy. The copy of a wrapped Unstructured has
+// another type: see [client.ApplyConfigurationFromUnstructured].
+func reset(obj, original client.Object) {
+	wrapper, isUnstructured := obj.(k8sruntime.Unstructured)
+	if u, isPlain := original.(*unstructured.Unstructured); isUnstructured && isPlain {
+		wrapper.SetUnstructuredContent(u.Object)
+		return
+	}
+	reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(original).Elem())
 }
 
 // hasStatus reports whether Search has asked for the status subresource of a kind.
