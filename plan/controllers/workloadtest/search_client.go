@@ -3,14 +3,17 @@ package workloadtest
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"strings"
 
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/operator"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/store"
 )
@@ -59,18 +62,38 @@ func (r *run) newClient(life *operator.Life) client.Client {
 		Update: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.UpdateOption) error {
 			return write("update", obj, obj.GetResourceVersion() != "", func() error {
 				store.HoldPod(obj)
-				return c.Update(ctx, obj, opts...)
+				options := new(client.UpdateOptions).ApplyOptions(opts)
+				if err := c.Update(ctx, obj, opts...); err != nil || len(options.DryRun) == 0 {
+					return err
+				}
+				dry := r.world.dryClient()
+				if err := dry.Update(ctx, apicalls.Copy(obj)); err != nil {
+					return err
+				}
+				return dry.Get(ctx, client.ObjectKeyFromObject(obj), obj)
 			})
 		},
 		Patch: func(
 			ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption,
 		) error {
-			return write("patch", obj, hasLock(patch, obj), func() error { return c.Patch(ctx, obj, patch, opts...) })
+			return write("patch", obj, hasLock(patch, obj), func() error {
+				r.world.writer.PrepareApply(func() ([]byte, error) { return patch.Data(obj) }, nil)
+				options := new(client.PatchOptions).ApplyOptions(opts)
+				if err := c.Patch(ctx, obj, patch, opts...); err != nil || len(options.DryRun) == 0 {
+					return err
+				}
+				options.DryRun = nil
+				return r.world.dryClient().Patch(ctx, obj, patch, options)
+			})
 		},
 		Apply: func(
 			ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption,
 		) error {
-			return write("apply", obj, false, func() error { return c.Apply(ctx, obj, opts...) })
+			return write("apply", obj, targetOf(obj).GetResourceVersion() != "", func() error {
+				dryRun := new(client.ApplyOptions).ApplyOptions(opts).DryRun
+				r.world.writer.PrepareApply(func() ([]byte, error) { return json.Marshal(obj) }, dryRun)
+				return c.Apply(ctx, obj, opts...)
+			})
 		},
 		Delete: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.DeleteOption) error {
 			return write("delete", obj, false, func() error {
@@ -91,6 +114,12 @@ func (r *run) newClient(life *operator.Life) client.Client {
 			opts ...client.SubResourceCreateOption,
 		) error {
 			return write("create "+name+" of", obj, false, func() error {
+				if eviction, ok := sub.(*policyv1.Eviction); ok && eviction.DeleteOptions != nil {
+					options := &client.DeleteOptions{Preconditions: eviction.DeleteOptions.Preconditions}
+					if err := r.world.writer.PrepareDeletion(obj, options); err != nil {
+						return err
+					}
+				}
 				if name == "eviction" {
 					if err := r.world.store.SpendBudget(obj); err != nil {
 						return err
@@ -104,6 +133,12 @@ func (r *run) newClient(life *operator.Life) client.Client {
 			opts ...client.SubResourceUpdateOption,
 		) error {
 			return write("update "+name+" of", obj, obj.GetResourceVersion() != "", func() error {
+				if name == "scale" && obj.GetResourceVersion() == "" { // the fake client stores all of obj
+					obj = apicalls.Copy(obj)
+					if err := c.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
+						return err
+					}
+				}
 				return c.SubResource(name).Update(ctx, obj, opts...)
 			})
 		},
@@ -112,6 +147,9 @@ func (r *run) newClient(life *operator.Life) client.Client {
 			opts ...client.SubResourcePatchOption,
 		) error {
 			return write("patch "+name+" of", obj, hasLock(patch, obj), func() error {
+				if new(client.SubResourcePatchOptions).ApplyOptions(opts).SubResourceBody == nil {
+					r.world.writer.PrepareApply(func() ([]byte, error) { return patch.Data(obj) }, nil)
+				}
 				return c.SubResource(name).Patch(ctx, obj, patch, opts...)
 			})
 		},
@@ -119,7 +157,10 @@ func (r *run) newClient(life *operator.Life) client.Client {
 			ctx context.Context, c client.Client, name string, obj runtime.ApplyConfiguration,
 			opts ...client.SubResourceApplyOption,
 		) error {
-			return write("apply "+name+" of", obj, false, func() error {
+			return write("apply "+name+" of", obj, targetOf(obj).GetResourceVersion() != "", func() error {
+				if options := new(client.SubResourceApplyOptions).ApplyOpts(opts); options.SubResourceBody == nil {
+					r.world.writer.PrepareApply(func() ([]byte, error) { return json.Marshal(obj) }, options.DryRun)
+				}
 				return c.SubResource(name).Apply(ctx, obj, opts...)
 			})
 		},

@@ -62,7 +62,7 @@ func (q requests) write(verb string, sent any, isLocked bool, send func() error)
 	}
 	ofStatus := strings.HasSuffix(verb, "status of")
 	r.trace.current = a
-	err := w.writer.Serve(ofStatus, send)
+	isStored, err := w.writer.Serve(ofStatus, send)
 	r.trace.current = nil
 	stored := w.store.Get(kind, client.ObjectKeyFromObject(target))
 	if ofStatus && apierrors.IsNotFound(err) && stored != nil && !q.hasStatus(kind) {
@@ -70,7 +70,7 @@ func (q requests) write(verb string, sent any, isLocked bool, send func() error)
 	}
 	store.ReleasePod(target)
 	u, isUnstructured := sent.(*unstructured.Unstructured)
-	if isUnstructured && err == nil && stored != nil && !strings.HasPrefix(verb, "delete") {
+	if isUnstructured && err == nil && isStored && stored != nil && !strings.HasPrefix(verb, "delete") {
 		err = w.live.Get(context.Background(), client.ObjectKeyFromObject(u), u) // the fake client has stored a copy
 	}
 	if a.hasChanged {

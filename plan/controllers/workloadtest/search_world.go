@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
@@ -33,6 +34,7 @@ type world struct {
 	live    client.WithWatch // shows what is stored
 	cached  client.WithWatch // shows the cache of the operator
 	writing client.WithWatch // for the writes of the operator and the edits
+	bare    client.WithWatch // writing, without the interceptors of the user
 	cache   *store.Tracker   // of cached
 	writer  *store.Tracker   // of writing
 	random  *rand.Rand
@@ -58,6 +60,15 @@ func (w *world) connect(
 	}
 	w.cache, w.writer = w.store.Cache(), w.store.Writer()
 	w.live, w.cached, w.writing = build(w.store.Live()), build(w.cache), build(w.writer)
+	template = new(*template).WithInterceptorFuncs(interceptor.Funcs{})
+	w.bare = build(w.writer)
+}
+
+// dryClient returns a client that stores nothing during the current write. A fake client returns
+// from a dry update or patch at once, so only a second request, without DryRun, gets a response.
+func (w *world) dryClient() client.Client {
+	w.writer.PrepareDryRun()
+	return w.bare
 }
 
 // validate returns an object as the simulation would store it.

@@ -3,13 +3,17 @@ package store
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
+	"reflect"
 	"sync"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/managedfields"
+	"k8s.io/apimachinery/pkg/util/yaml"
 	clientgoapply "k8s.io/client-go/applyconfigurations"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,13 +21,23 @@ import (
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
 )
 
+// PrepareApply passes on what a fake client loses of an apply: it ignores a dry run, and adds the
+// zero values of the Go type to the body. body is called after the interceptors of the user.
+func (t *Tracker) PrepareApply(body func() ([]byte, error), dryRun []string) {
+	t.body, t.isDry = body, len(dryRun) > 0
+}
+
 // Apply is server-side apply. As in Kubernetes, the fields of an object have managers only after
 // the first apply.
 func (t *Tracker) Apply(
-	_ schema.GroupVersionResource, applied runtime.Object, _ string, opts ...metav1.PatchOptions,
+	resource schema.GroupVersionResource, applied runtime.Object, _ string, opts ...metav1.PatchOptions,
 ) error {
 	kind := t.store.KindOf(applied)
-	fields, err := t.store.managerOf(kind)
+	part := managed{kind: kind}
+	if t.ofStatus {
+		part.subresource = "status"
+	}
+	fields, err := t.store.managerOf(part)
 	if err != nil {
 		return err
 	}
@@ -38,6 +52,8 @@ func (t *Tracker) Apply(
 	before := t.store.Get(kind, client.ObjectKeyFromObject(config))
 	var base runtime.Object
 	switch {
+	case before == nil && t.ofStatus:
+		return apierrors.NewNotFound(resource.GroupResource(), config.GetName())
 	case before == nil:
 		if base, err = t.store.scheme.New(kind); err != nil {
 			return err
@@ -53,21 +69,16 @@ func (t *Tracker) Apply(
 		return err
 	}
 	after := merged.(client.Object)
-	if before == nil {
-		err = t.store.Create(after)
-	} else {
-		err = t.store.replace(before, after)
-	}
-	if err == nil {
+	if err = t.save(before, after); err == nil && !t.isDry {
 		t.store.applied[request] = after.GetResourceVersion()
 	}
 	return err
 }
 
-// configuration returns what was applied. The fake client adds the resourceVersion, and all that is
-// stored if a status is applied. The field manager would own that.
+// configuration returns the fields that the field manager is to own.
 func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionKind) *unstructured.Unstructured {
-	content := contentOf(applied)
+	content := t.bodyOf(applied)
+	prune(content, keepEmptyMaps)
 	config := &unstructured.Unstructured{Object: content}
 	if t.ofStatus {
 		config = &unstructured.Unstructured{Object: map[string]any{"status": content["status"]}}
@@ -78,7 +89,34 @@ func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionK
 	}
 	config.SetGroupVersionKind(kind)
 	config.SetResourceVersion("")
+	config.SetManagedFields(nil)
 	return config
+}
+
+// bodyOf returns an applied object as it was sent, unless an interceptor applies another object.
+func (t *Tracker) bodyOf(applied client.Object) map[string]any {
+	content := contentOf(applied)
+	if t.body == nil {
+		return content
+	}
+	var sent map[string]any
+	decoded := reflect.New(reflect.TypeOf(applied).Elem()).Interface().(client.Object)
+	data, err := t.body()
+	if err != nil || yaml.Unmarshal(data, &sent) != nil ||
+		runtime.DefaultUnstructuredConverter.FromUnstructured(sent, decoded) != nil {
+		return content
+	}
+	// The fake client changes these fields, and the part that is not applied.
+	decoded.SetResourceVersion(applied.GetResourceVersion())
+	decoded.SetDeletionTimestamp(applied.GetDeletionTimestamp())
+	expected := contentOf(decoded)
+	for _, fields := range []map[string]any{content, expected} {
+		maps.DeleteFunc(fields, func(name string, _ any) bool { return (name == "status") != t.ofStatus })
+	}
+	if !reflect.DeepEqual(content, expected) {
+		return content
+	}
+	return sent
 }
 
 // builtInTypes has the schemas of all kinds of Kubernetes. It takes long to make.
@@ -86,17 +124,24 @@ var builtInTypes = sync.OnceValue(func() managedfields.TypeConverter {
 	return clientgoapply.NewTypeConverter(clientgoscheme.Scheme)
 })
 
-func (s *Store) managerOf(kind schema.GroupVersionKind) (_ *managedfields.FieldManager, err error) {
-	if s.managers[kind] != nil {
-		return s.managers[kind], nil
+// managed is what a request applies. An apply of the status leaves alone what the same field manager
+// has applied to the rest of the object.
+type managed struct {
+	kind        schema.GroupVersionKind
+	subresource string
+}
+
+func (s *Store) managerOf(part managed) (_ *managedfields.FieldManager, err error) {
+	if s.managers[part] != nil {
+		return s.managers[part], nil
 	}
-	types := managedfields.NewDeducedTypeConverter()
+	kind, types := part.kind, managedfields.NewDeducedTypeConverter()
 	if clientgoscheme.Scheme.Recognizes(kind) && cluster.IsBuiltIn(kind) { // projects add their kinds to that scheme
 		types = builtInTypes()
 	}
-	s.managers[kind], err = managedfields.NewDefaultFieldManager(
-		types, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), "", nil)
-	return s.managers[kind], err
+	s.managers[part], err = managedfields.NewDefaultFieldManager(
+		types, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
+	return s.managers[part], err
 }
 
 // noDefaults leaves the defaults to the admission of the store.

@@ -43,7 +43,7 @@ type Store struct {
 	stale   Snapshots // the kinds of which the operator's cache shows an older state
 
 	contents map[client.Object]map[string]any // see Content
-	managers map[schema.GroupVersionKind]*managedfields.FieldManager
+	managers map[managed]*managedfields.FieldManager
 	applied  map[string]string // the resourceVersion after a configuration was applied
 }
 
@@ -72,7 +72,7 @@ func New(scheme *runtime.Scheme, options Options) *Store {
 	return &Store{
 		options: options, scheme: scheme, version: options.Version, objects: Snapshots{}, stale: Snapshots{},
 		kinds:    map[schema.GroupVersionKind]schema.GroupVersionResource{},
-		managers: map[schema.GroupVersionKind]*managedfields.FieldManager{},
+		managers: map[managed]*managedfields.FieldManager{},
 		contents: map[client.Object]map[string]any{},
 		applied:  map[string]string{},
 	}
@@ -197,8 +197,8 @@ func (s *Store) Create(obj client.Object) error {
 	return nil
 }
 
-// replace stores the next version of an object, if it differs from the current one.
-func (s *Store) replace(before, after client.Object) error {
+// keepMetadata copies the fields that a client cannot change.
+func keepMetadata(before, after client.Object) {
 	after.SetUID(before.GetUID())
 	after.SetCreationTimestamp(before.GetCreationTimestamp())
 	after.SetResourceVersion(before.GetResourceVersion())
@@ -206,11 +206,19 @@ func (s *Store) replace(before, after client.Object) error {
 	if before.GetDeletionTimestamp() != nil {
 		after.SetDeletionTimestamp(before.GetDeletionTimestamp())
 	}
+}
+
+// replace stores the next version of an object, if it differs from the current one.
+func (s *Store) replace(before, after client.Object) error {
+	keepMetadata(before, after)
 	if err := s.admit(before, after); err != nil {
 		return err
 	}
 	old, next := maps.Clone(s.Content(before)), contentOf(after)
-	if reflect.DeepEqual(old, next) {
+	// Content lacks an empty struct such as "tls: {}". The simulation adds some to its own kinds.
+	hasNewSpec := !slices.Contains(cluster.Simulated, s.KindOf(after)) &&
+		!reflect.DeepEqual(specOf(before), specOf(after))
+	if !hasNewSpec && reflect.DeepEqual(old, next) {
 		s.keepManagers(before, after)
 		return nil
 	}
@@ -218,7 +226,7 @@ func (s *Store) replace(before, after client.Object) error {
 		delete(content, "metadata")
 		delete(content, "status")
 	}
-	if !reflect.DeepEqual(old, next) {
+	if hasNewSpec || !reflect.DeepEqual(old, next) {
 		after.SetGeneration(before.GetGeneration() + 1)
 	}
 	s.Commit(before, after)
@@ -266,8 +274,14 @@ func contentOf(obj runtime.Object) map[string]any {
 	delete(content, "kind")
 	delete(content, "apiVersion")
 	unstructured.RemoveNestedField(content, "metadata", "managedFields")
-	prune(content)
+	prune(content, !keepEmptyMaps)
 	return content
+}
+
+func specOf(obj runtime.Object) any {
+	content, _ := cluster.AsJSON[struct{ Spec any }](obj) // see contentOf
+	prune(content.Spec, keepEmptyMaps)
+	return content.Spec
 }
 
 // Content returns the fields of an object that is never modified, as contentOf does. It remembers
@@ -279,17 +293,19 @@ func (s *Store) Content(obj client.Object) map[string]any {
 	return s.contents[obj]
 }
 
+const keepEmptyMaps = true
+
 // prune removes empty fields.
-func prune(value any) (isEmpty bool) {
+func prune(value any, keepsMaps bool) (isEmpty bool) {
 	switch value := value.(type) {
 	case nil:
 		return true
 	case map[string]any:
-		maps.DeleteFunc(value, func(_ string, field any) bool { return prune(field) })
-		return len(value) == 0
+		maps.DeleteFunc(value, func(_ string, field any) bool { return prune(field, keepsMaps) })
+		return len(value) == 0 && !keepsMaps
 	case []any:
 		for _, item := range value {
-			prune(item)
+			prune(item, keepsMaps)
 		}
 		return len(value) == 0
 	}

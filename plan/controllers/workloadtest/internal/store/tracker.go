@@ -27,8 +27,17 @@ type Tracker struct {
 
 	// These describe the request that is being served. A fake client does not pass them on.
 	isReversed bool // a list
-	ofStatus   bool // what is applied is a status
 	isGraceful bool // a running pod that is deleted stays until its containers have stopped
+	write
+}
+
+// write is what a tracker knows about one write.
+type write struct {
+	ofStatus  bool                   // what is applied is a status
+	body      func() ([]byte, error) // of an apply
+	isDry     bool                   // nothing is to be stored
+	dryResult client.Object          // the response to a dry run
+	isStored  bool                   // an object was created or updated
 }
 
 // Live returns a tracker for everybody who reads what is stored.
@@ -43,12 +52,13 @@ func (s *Store) Writer() *Tracker { return &Tracker{store: s, isGraceful: true} 
 // ReverseLists says whether lists come in reverse order from now on.
 func (t *Tracker) ReverseLists(isReversed bool) { t.isReversed = isReversed }
 
-// Serve sends one write through the fake client of the tracker.
-func (t *Tracker) Serve(ofStatus bool, send func() error) error {
-	t.ofStatus = ofStatus
-	err := send()
-	t.ofStatus, t.isGraceful = false, true
-	return err
+// Serve sends one write through the fake client of the tracker. It reports whether that has created
+// or updated an object, which a dry run does not.
+func (t *Tracker) Serve(ofStatus bool, send func() error) (isStored bool, err error) {
+	t.write = write{ofStatus: ofStatus}
+	defer func() { t.write, t.isGraceful = write{}, true }()
+	err = send()
+	return t.isStored, err
 }
 
 // Initial returns the scheme and the objects of a builder.
@@ -75,6 +85,10 @@ func (t *Tracker) Add(runtime.Object) error { return nil }
 func (t *Tracker) Get(
 	resource schema.GroupVersionResource, namespace, name string, _ ...metav1.GetOptions,
 ) (runtime.Object, error) {
+	if result := t.dryResult; result != nil { // the fake client reads its response
+		t.dryResult = nil
+		return result, nil
+	}
 	t.store.mu.Lock()
 	defer t.store.mu.Unlock()
 	stored := t.store.shown(resource, t.isCached)[client.ObjectKey{Namespace: namespace, Name: name}]
@@ -110,7 +124,26 @@ func (t *Tracker) List(
 }
 
 func (t *Tracker) Create(_ schema.GroupVersionResource, obj runtime.Object, _ string, _ ...metav1.CreateOptions) error {
-	return t.store.Create(obj.(client.Object))
+	return t.save(nil, obj.(client.Object))
+}
+
+// PrepareDryRun makes the rest of the current write a dry run. The next Get returns its result.
+func (t *Tracker) PrepareDryRun() { t.isDry = true }
+
+// save creates or replaces an object, unless the write is a dry run.
+func (t *Tracker) save(before, after client.Object) error {
+	t.isStored = !t.isDry
+	switch {
+	case t.isDry:
+		if before != nil {
+			keepMetadata(before, after)
+		}
+		t.dryResult = after
+		return t.store.admit(before, after)
+	case before == nil:
+		return t.store.Create(after)
+	}
+	return t.store.replace(before, after)
 }
 
 func (t *Tracker) Update(
@@ -137,7 +170,7 @@ func (t *Tracker) update(resource schema.GroupVersionResource, after client.Obje
 	}
 	ReleasePod(after)
 	if len(before.GetManagedFields()) > 0 { // the object was applied before
-		fields, err := t.store.managerOf(t.store.KindOf(after))
+		fields, err := t.store.managerOf(managed{kind: t.store.KindOf(after)})
 		if err != nil {
 			return err
 		}
@@ -145,14 +178,14 @@ func (t *Tracker) update(resource schema.GroupVersionResource, after client.Obje
 			return err
 		}
 	}
-	return t.store.replace(before, after)
+	return t.save(before, after)
 }
 
 func (t *Tracker) Delete(
 	resource schema.GroupVersionResource, namespace, name string, _ ...metav1.DeleteOptions,
 ) error {
 	found, err := t.Get(resource, namespace, name)
-	if err != nil {
+	if err != nil || t.isDry {
 		return err
 	}
 	obj := found.(client.Object)
