@@ -27,19 +27,22 @@ func TestBounds(t *testing.T) {
 		planner := workloads.Deployment(rollout.Policy{}) // or yourWrapper(workloads.Deployment(...))
 		h := local.New(planner, workloads.ReplicaSet(replicaset.Policy{}))
 		now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
+		status := func() workloads.RolloutStatus { return workloads.Status(h.Store.List("Deployment", "")[0]) }
 
-		// release sets the image. Then pods become ready one by one, in any order.
+		// release sets the image. Then one pod becomes ready each minute, in any order.
 		release := func(image string, steps int, check func(ready, starting []*corev1.Pod)) {
 			if err := h.Apply(now, deployment(image, replicas, maxSurge, maxUnavailable)); err != nil {
 				t.Fatal(err)
 			}
-			for range steps {
+			for step := range steps {
 				now = now.Add(time.Minute)
 				h.Settle(now) // plans until nothing changes
 				ready, starting := pods(h)
 				check(ready, starting)
 				if len(starting) > 0 {
 					makeReady(t, h, starting[rapid.IntRange(0, len(starting)-1).Draw(t, "pod")], now)
+				} else if step >= 30 && status().Done { // also watch a quick rollout for half an hour
+					return
 				}
 			}
 		}
@@ -52,11 +55,13 @@ func TestBounds(t *testing.T) {
 			}
 		}
 
-		release("web:1", 30, func(_, _ []*corev1.Pod) {}) // the first rollout begins without pods
+		const day = 24 * 60 // minReadySeconds, a pause or many replicas can take hours
+
+		release("web:1", day, func(_, _ []*corev1.Pod) {}) // the first rollout begins without pods
 		release("web:2", rapid.IntRange(0, replicas).Draw(t, "steps until the next release"), bounds)
-		release("web:3", 30, bounds)
-		if status := workloads.Status(h.Store.List("Deployment", "")[0]); !status.Done {
-			t.Fatalf("the rollout is not complete after 30 minutes: %+v", status)
+		release("web:3", day, bounds)
+		if !status().Done {
+			t.Fatalf("the rollout is not complete after a day: %+v", status())
 		}
 	})
 }
