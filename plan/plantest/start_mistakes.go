@@ -57,6 +57,9 @@ func whyNoPods(first Snapshot) string {
 	if slices.ContainsFunc(components.CollectGarbage(first.Now, &first.Server).Actions, deletesWorkload) {
 		return "the garbage collector deletes the workload of Start: remove its metadata.ownerReferences"
 	}
+	if d, isDeployment := first.Workload.(*appsv1.Deployment); isDeployment && d.Spec.Paused && len(first.List("ReplicaSet")) == 0 {
+		return "the Deployment of Start gets no pods until an edit resumes it: remove its spec.paused"
+	}
 	ds, isDaemonSet := first.Workload.(*appsv1.DaemonSet)
 	getsPod := func(node *corev1.Node) bool {
 		shouldRun, _ := runsOn(ds, node)
