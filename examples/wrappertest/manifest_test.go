@@ -27,9 +27,6 @@ func manifestScope(t testing.TB, wrapper func(workloads.Kind) workloads.Kind) pl
 	cart.Namespace, cart.Name = "default", builtIn.Start[0].GetName()
 	builtIn.Start[0] = cart
 	scope := plantest.WrapperScope(builtIn, wrapper)
-
-	// Unlike builtIn.Step, this Step compares whole pod templates.
-	noChanges := func(kind workloads.Kind) workloads.Kind { return kind }
 	scope.Step = withOneMorePod(plantest.Wrap(builtIn, noChanges).Step)
 	return scope
 }
