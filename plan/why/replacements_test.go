@@ -53,6 +53,8 @@ func TestFailedPodBehindAnother(t *testing.T) {
 		documents := []string{
 			podYAML("web-0", "n1", 1, neverReady(1)),
 			podYAML("web-1", "n1", 50, "phase: Failed, reason: Evicted, message: '"+message+"'"),
+			// Ordinary rollouts raise this count, too.
+			eventYAML("StatefulSet/web", "Normal SuccessfulCreate", "Create Pod web-0 in StatefulSet web successful", 6, 600, 1),
 		}
 		for i := range losses {
 			ago := float64(1 + 11*i)
@@ -62,6 +64,18 @@ func TestFailedPodBehindAnother(t *testing.T) {
 		if answer := explainWeb(t, "StatefulSet", 2, documents); answer.State != want {
 			t.Errorf("web-0 was lost %d times, want %s:\n%s", losses, want, answer)
 		}
+	}
+}
+
+// TestLatestFailure: of several failed pods, the answer names the one that has failed last.
+func TestLatestFailure(t *testing.T) {
+	documents := []string{podYAML("web-z", "n1", 2, readyFor(1, ""))}
+	for name, ago := range map[string]float64{"web-a": 30, "web-b": 2, "web-c": 10} {
+		documents = append(documents, podYAML(name, "n1", 50, "phase: Failed, reason: Evicted, "+unreadySince(ago)))
+	}
+	answer := explainWeb(t, "ReplicaSet", 1, documents).String()
+	if !strings.Contains(answer, "pod web-b failed 2m ago") || !strings.Contains(answer, "3 pods show this") {
+		t.Error(answer)
 	}
 }
 

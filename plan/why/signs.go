@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/text"
 	"github.com/kubeplan/kubeplan/plan"
@@ -22,16 +24,28 @@ func signsOf(cluster *subject.Cluster, related ...plan.Object) (all []*finding.F
 			isAlike := func(other *finding.Finding) bool {
 				return other.Reason == sign.Reason && other.Object.Kind == sign.Object.Kind && other.Minor == sign.Minor
 			}
+			sign.Times, sign.Rules = 1, append(sign.Rules, signRules.names[i])
 			if at := slices.IndexFunc(all, isAlike); at >= 0 {
+				if hasFailedLater(cluster.Get(sign.Object), cluster.Get(all[at].Object)) {
+					sign.Times, all[at] = all[at].Times, sign
+				}
 				all[at].Times++
 				continue
 			}
-			sign.Times, sign.Rules = 1, append(sign.Rules, signRules.names[i])
 			all = append(all, sign)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *finding.Finding) int { return pods.FalseFirst(a.Minor, b.Minor) })
 	return all
+}
+
+// hasFailedLater reports whether both objects are failed pods, and the first has failed last. Only
+// the latest failure shows whether a series goes on.
+func hasFailedLater(obj, other plan.Object) bool {
+	a, _ := obj.(*corev1.Pod)
+	b, _ := other.(*corev1.Pod)
+	return a != nil && b != nil && a.Status.Phase == corev1.PodFailed && b.Status.Phase == corev1.PodFailed &&
+		subject.LastChange(a).After(subject.LastChange(b))
 }
 
 // withSigns shows the signs that a concluded finding does not cover. A finding can explain a sign,
