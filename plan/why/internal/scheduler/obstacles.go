@@ -323,12 +323,15 @@ func (p pendingPod) whyNotSpread(o obstacle) finding.Finding {
 			keys = append(keys, c.TopologyKey)
 		}
 	}
-	key := strings.Join(keys, ",")
+	key, advice := strings.Join(keys, ","), "use whenUnsatisfiable: ScheduleAnyway"
+	if p.countsTaintedNodes(o) {
+		advice = honorTaints + ". Or " + advice
+	}
 	found := finding.Finding{
 		Reason: reasons.TopologySpreadUnmet,
 		Cause:  fmt.Sprintf("%s would violate topologySpreadConstraints by %s", o.where(), shortLabel(key)),
 		Fixes: fix.Look("", "get nodes -L %s", cmp.Or(key, corev1.LabelTopologyZone)).
-			Then(p.Correct("use whenUnsatisfiable: ScheduleAnyway")),
+			Then(p.Correct(advice)),
 	}
 	if o.rule == scheduling.TopologyLabelMissing {
 		found.Cause = fmt.Sprintf("the label %s is missing on %s, but topologySpreadConstraints require this label",
@@ -336,6 +339,21 @@ func (p pendingPod) whyNotSpread(o obstacle) finding.Finding {
 		found.Permanent = true
 	}
 	return found
+}
+
+const honorTaints = "set nodeTaintsPolicy: Honor in topologySpreadConstraints, so that tainted nodes do not count"
+
+// countsTaintedNodes reports whether a node of the obstacle would take the pod if its spread left
+// out the nodes whose taints it does not tolerate.
+func (p pendingPod) countsTaintedNodes(o obstacle) bool {
+	pod := p.DeepCopy()
+	for i := range pod.Spec.TopologySpreadConstraints {
+		pod.Spec.TopologySpreadConstraints[i].NodeTaintsPolicy = new(corev1.NodeInclusionPolicyHonor)
+	}
+	fit := p.Cluster.Scheduling().Fit(pod)
+	return slices.ContainsFunc(o.nodes, func(node *corev1.Node) bool {
+		return len(p.fit.On(node.Name)) > 0 && len(fit.On(node.Name)) == 0
+	})
 }
 
 // shortLabel returns the word for a well-known label of nodes.
@@ -372,6 +390,9 @@ func (p pendingPod) blockedBy(old *corev1.Pod, o obstacle) finding.Finding {
 		found.Cause = fmt.Sprintf("the old pod holds hostPort %s", strings.Join(hostPorts(old), ", "))
 	case scheduling.TopologySkew:
 		found.Cause = "with the old pods still running, each node would violate topologySpreadConstraints"
+		if p.countsTaintedNodes(o) {
+			found.Fixes = found.Fixes.Then(p.EditTemplate()[:1].With("to keep the strategy, %s", honorTaints))
+		}
 	case scheduling.PodAntiAffinity, scheduling.AntiAffinityOfOthers:
 		found.Cause = "the old pods occupy all nodes that pod anti-affinity allows"
 	default:
