@@ -49,11 +49,11 @@ func (w *world) followAdvice(answer why.Answer) error {
 			return err
 		}
 		if next.Summary == answer.Summary && next.Culprit == answer.Culprit && next.Impact == answer.Impact {
-			return fmt.Errorf("the advice does not help: %s", answer)
+			return wrongf("the advice does not help: %s", answer)
 		}
 		answer = next
 	}
-	return fmt.Errorf("the advice leads in circles: %s", answer)
+	return wrongf("the advice leads in circles: %s", answer)
 }
 
 // corrections are what a person changes after "kubectl edit": only the field that the reason is

@@ -1,7 +1,6 @@
 package why_test
 
 import (
-	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -53,7 +52,7 @@ func (w *world) compareDrain() error {
 	}
 	w.Advance(3 * time.Hour)
 	if obstacle := w.obstacle(); expected.IsDone() != (waiting == "" && obstacle == "") {
-		return fmt.Errorf("after a drain it is otherwise: %q waits there, %q is in the way, and the forecast was %s", waiting, obstacle, expected)
+		return wrongf("after a drain it is otherwise: %q waits there, %q is in the way, and the forecast was %s", waiting, obstacle, expected)
 	}
 	return nil
 }
