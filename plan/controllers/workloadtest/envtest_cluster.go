@@ -1,26 +1,17 @@
 package workloadtest
 
 import (
-	"errors"
 	"fmt"
-	"slices"
-	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubeplan/kubeplan/plan"
-	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
-	"github.com/kubeplan/kubeplan/plan/forecast"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // Image says how the containers of an image behave, from now on until the test ends.
@@ -110,148 +101,4 @@ func failing(job *batchv1.Job, reason string, now time.Time) *batchv1.Job {
 		LastProbeTime: metav1.NewTime(now), LastTransitionTime: metav1.NewTime(now),
 	})
 	return job
-}
-
-// Why explains why a workload is not rolled out, or why a Job is not complete. The result is empty
-// if there is no problem.
-func (c *Cluster) Why(workload client.Object) string {
-	c.t.Helper()
-	return c.why(cluster.WorkloadRef(c.t, workload))
-}
-
-func (c *Cluster) why(ref plan.Ref) string {
-	c.t.Helper()
-	view := c.read(cluster.Simulated)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return cluster.WhyNot(view, c.history, ref, time.Now())
-}
-
-const (
-	// patience is how long RolledOut waits if nothing happens and nothing is about to.
-	patience = 3 * time.Second
-	// limit is how long something may be about to happen.
-	limit = time.Minute
-)
-
-// Settle waits until the cluster is idle: all pods have started or finished, rollouts have ended or
-// are stuck, and the dependents of deleted owners are gone. Settle does not wait for deadlines, for
-// retries after failures, for CronJob runs, or for the controllers that the test runs. Settle logs
-// the workloads that are not rolled out.
-func (c *Cluster) Settle() {
-	c.t.Helper()
-	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		next, at := c.next()
-		if next == "" {
-			break
-		}
-		if c.idle(start, at) > limit {
-			c.t.Fatalf("workloadtest: the cluster does not settle: nothing has changed for %s, "+
-				"and the next action is still: %s", limit, next)
-		}
-	}
-	cluster.LogWaits(c.t, c.read(cluster.Simulated), time.Now())
-	c.report()
-}
-
-// RolledOut waits until a workload is rolled out, or a Job is complete. The test fails if the
-// cluster becomes idle before that. The failure message shows what happened to the workload.
-// With the update strategy OnDelete, all pods have to be ready, but may have an old template.
-func (c *Cluster) RolledOut(workload client.Object) {
-	c.t.Helper()
-	ref := cluster.WorkloadRef(c.t, workload)
-	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		why := c.why(ref)
-		c.report()
-		if why == "" {
-			return
-		}
-		refusal := c.refusal(ref)
-		if refusal != "" {
-			why = refusal
-		}
-		if isFinal := strings.Contains(refusal, " is invalid: "); !isFinal && c.idle(start) < patience {
-			continue
-		} else if refusal != "" {
-			c.t.Fatalf("%s is not rolled out: %s", ref, why)
-		}
-		if next, at := c.next(); next == "" || c.idle(start, at) > limit {
-			c.report()
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			c.t.Fatalf("%s is not rolled out: %s\n%s", ref, why, forecast.Past(c.history, ref))
-		}
-	}
-}
-
-// refusal returns the last answer of the API server if it refuses the pods of a workload.
-func (c *Cluster) refusal(ref plan.Ref) string {
-	c.t.Helper()
-	workload := cluster.Find(c.read(cluster.Simulated), ref)
-	if workload == nil || cluster.IsRolledOut(workload) {
-		return ""
-	}
-	var events corev1.EventList
-	c.check(c.client.List(c.ctx, &events, client.InNamespace(ref.Namespace)))
-	return cluster.RefusedPods(c.read(cluster.Simulated), events.Items, workload)
-}
-
-// idle is how long nothing has happened, at most since the latest of the given times.
-func (c *Cluster) idle(since ...time.Time) time.Duration {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if len(c.history) > 0 {
-		since = append(since, c.history[len(c.history)-1].At)
-	}
-	return time.Since(slices.MaxFunc(since, time.Time.Compare))
-}
-
-// next says what will happen next by itself. at is zero if it happens at once. what is empty if
-// nothing will happen.
-func (c *Cluster) next() (what string, at time.Time) {
-	view, now := c.read(cluster.Simulated), time.Now()
-	for _, kind := range workloads.All() {
-		for _, workload := range view.List(kind.Name, "") {
-			if result, err := cluster.Plan(view, workload, now); err == nil && !result.Empty() {
-				return result.Actions[0].String(), at
-			}
-		}
-	}
-	view = c.read(c.allKinds())
-	if result := c.plan(view, now); !result.Empty() {
-		return result.Actions[0].String(), at
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	at = cluster.NextChange(view, c.kubelets.Images, view.HasSource, now)
-	if run := cluster.NextRun(view, now); at.IsZero() || !run.IsZero() && run.Before(at) {
-		return "", time.Time{}
-	}
-	return fmt.Sprintf("change a pod at %s", at), at
-}
-
-func (c *Cluster) allKinds() (kinds []schema.GroupVersionKind) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for kind := range c.kinds {
-		kinds = append(kinds, kind)
-	}
-	return kinds
-}
-
-// read lists the objects of some kinds from the API server.
-func (c *Cluster) read(kinds []schema.GroupVersionKind) cluster.View {
-	c.t.Helper()
-	lists, errs := make([][]plan.Object, len(kinds)), make([]error, len(kinds))
-	var reading sync.WaitGroup
-	for i, kind := range kinds {
-		reading.Go(func() { lists[i], errs[i] = cluster.List(c.ctx, c.client, kind) })
-	}
-	reading.Wait()
-	c.check(errors.Join(errs...))
-	view := cluster.View{}
-	for i, kind := range kinds {
-		view.Add(kind, lists[i])
-	}
-	return view
 }
