@@ -154,15 +154,7 @@ func (c *Cluster) act() (wake time.Time) {
 		_ = c.watch() // it is tried again
 		wake = now.Add(unseen)
 	}
-	cached, objects := cluster.View{}, map[types.UID]plan.Object{}
-	for kind, informer := range c.kinds {
-		var all []plan.Object
-		for _, obj := range informer.(toolscache.SharedIndexInformer).GetStore().List() {
-			all = append(all, obj.(plan.Object))
-			objects[obj.(plan.Object).GetUID()] = obj.(plan.Object)
-		}
-		cached.Add(kind, all)
-	}
+	cached, objects := c.cached()
 	result := c.plan(cached, now)
 	wake = plan.Earliest(wake, result.Wake)
 	isBehind := c.lacksBinding(objects)
@@ -191,6 +183,22 @@ func (c *Cluster) act() (wake time.Time) {
 		wake = plan.Earliest(wake, now.Add(unseen))
 	}
 	return wake
+}
+
+// cached returns all objects that the caches show, by kind and by UID.
+func (c *Cluster) cached() (cluster.View, map[types.UID]plan.Object) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	view, objects := cluster.View{}, map[types.UID]plan.Object{}
+	for kind, informer := range c.kinds {
+		var all []plan.Object
+		for _, obj := range informer.(toolscache.SharedIndexInformer).GetStore().List() {
+			all = append(all, obj.(plan.Object))
+			objects[obj.(plan.Object).GetUID()] = obj.(plan.Object)
+		}
+		view.Add(kind, all)
+	}
+	return view, objects
 }
 
 // lacksBinding reports whether the caches show a pod without the node to which it was bound.

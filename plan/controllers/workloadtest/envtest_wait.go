@@ -22,12 +22,11 @@ import (
 // if there is no problem.
 func (c *Cluster) Why(workload client.Object) string {
 	c.t.Helper()
-	return c.why(cluster.WorkloadRef(c.t, workload))
+	ref := cluster.WorkloadRef(c.t, workload)
+	return c.why(c.read(cluster.Simulated), ref)
 }
 
-func (c *Cluster) why(ref plan.Ref) string {
-	c.t.Helper()
-	view := c.read(cluster.Simulated)
+func (c *Cluster) why(view cluster.View, ref plan.Ref) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return cluster.WhyNot(view, c.history, ref, time.Now())
@@ -67,7 +66,8 @@ func (c *Cluster) RolledOut(workload client.Object) {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
 	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		why := c.why(ref)
+		view := c.read(cluster.Simulated)
+		why := c.why(view, ref)
 		c.report()
 		if why == "" {
 			return

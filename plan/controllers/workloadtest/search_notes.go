@@ -9,7 +9,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/state"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // noteLeftOut says which runs the budget has left no time for.
@@ -28,15 +27,7 @@ func (s *search) noteLeftOut(left []fault, all int) {
 
 // noteWaits says which workloads are not rolled out at the end. A pod that never starts hides bugs.
 func (s *search) noteWaits(r *run) {
-	view := r.world.cluster.state()
-	for _, kind := range workloads.All() {
-		for _, obj := range view.List(kind.Name, "") {
-			why := cluster.WhyNot(view, nil, cluster.RefOf(obj), r.world.cluster.Now())
-			if why != "" && !cluster.BelongsToWorkload(obj) {
-				s.note("%s: %s", cluster.RefOf(obj), why)
-			}
-		}
-	}
+	s.Notes = append(s.Notes, cluster.Waits(r.world.cluster.state(), r.world.cluster.Now())...)
 }
 
 // noteIdleness says where the operator has hardly done anything, so that the search proves little.

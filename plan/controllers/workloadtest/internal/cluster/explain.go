@@ -11,7 +11,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -100,10 +99,8 @@ func RefusedPods(view components.View, events []corev1.Event, workload plan.Obje
 	}
 	family := map[types.UID]bool{workload.GetUID(): true}
 	for _, kind := range []string{"ReplicaSet", "Job"} {
-		for _, obj := range view.List(kind, workload.GetNamespace()) {
-			if owner := metav1.GetControllerOfNoCopy(obj); owner != nil && owner.UID == workload.GetUID() {
-				family[obj.GetUID()] = true
-			}
+		for _, obj := range controlledBy(view, workload, kind) {
+			family[obj.GetUID()] = true
 		}
 	}
 	for _, event := range events {
@@ -138,15 +135,23 @@ func whyGone(history []sim.Write, ref plan.Ref) string {
 	return "it does not exist: create it first"
 }
 
-// LogWaits logs the workloads that are not rolled out. It skips workloads that belong to another
-// workload.
-func LogWaits(t testing.TB, view components.View, now time.Time) {
-	t.Helper()
+// Waits has a line for each workload that is not rolled out. It skips workloads that belong to
+// another workload.
+func Waits(view components.View, now time.Time) (lines []string) {
 	for _, kind := range workloads.All() {
 		for _, obj := range view.List(kind.Name, "") {
 			if why := WhyNot(view, nil, RefOf(obj), now); why != "" && !BelongsToWorkload(obj) {
-				t.Logf("workloadtest: %s: %s", RefOf(obj), why)
+				lines = append(lines, fmt.Sprintf("%s: %s", RefOf(obj), why))
 			}
 		}
+	}
+	return lines
+}
+
+// LogWaits logs the lines of Waits.
+func LogWaits(t testing.TB, view components.View, now time.Time) {
+	t.Helper()
+	for _, line := range Waits(view, now) {
+		t.Logf("workloadtest: %s", line)
 	}
 }

@@ -78,6 +78,16 @@ func Find(view components.View, ref plan.Ref) plan.Object {
 	return nil
 }
 
+// controlledBy returns the objects of a kind that an owner controls.
+func controlledBy(view components.View, owner plan.Object, kind string) (found []plan.Object) {
+	for _, obj := range view.List(kind, owner.GetNamespace()) {
+		if metav1.IsControlledBy(obj, owner) {
+			found = append(found, obj)
+		}
+	}
+	return found
+}
+
 // List lists the objects of a kind. Of kinds that the components do not know it lists the metadata.
 func List(ctx context.Context, c client.Client, kind schema.GroupVersionKind) (objects []plan.Object, err error) {
 	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
