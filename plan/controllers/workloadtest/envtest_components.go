@@ -230,9 +230,22 @@ func (c *Cluster) plan(view cluster.View, now time.Time) plan.Result {
 		components.CollectGarbage(now, view), components.EmptyNamespaces(now, view),
 		(&components.Nodes{Silent: c.kubelets.Silent}).Plan(now, view), c.evictions.Plan(now, view),
 		cluster.Provide(view), components.KeepVolumes(now, view), components.BindClaims(now, view),
-		components.Schedule(now, view), c.kubelets.Plan(now, view),
+		components.Schedule(now, view), c.kubelets.Plan(now, view), finishDeletions(view),
 		cluster.KeepServices(view), components.KeepBudgets(now, cluster.WithScales{View: view}),
 	)
+}
+
+// finishDeletions repeats the deletion of each pod that nothing holds any more. The API server
+// removes a pod with two writes: the first one only sets its grace period to 0. Without an action,
+// the cluster would seem idle between them.
+func finishDeletions(view cluster.View) (result plan.Result) {
+	for _, pod := range view.List("Pod", "") {
+		seconds := pod.GetDeletionGracePeriodSeconds()
+		if seconds != nil && *seconds == 0 && len(pod.GetFinalizers()) == 0 {
+			result.Actions = append(result.Actions, plan.Delete{Object: plan.RefTo(pod), Reason: "its grace period is over"})
+		}
+	}
+	return result
 }
 
 // errOwnerExists: an object is not garbage. The caches do not show its owner yet.

@@ -15,7 +15,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
 	"github.com/kubeplan/kubeplan/plan/forecast"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // Why explains why a workload is not rolled out, or why a Job is not complete. The result is empty
@@ -115,15 +114,14 @@ func (c *Cluster) idle(since ...time.Time) time.Duration {
 // next says what will happen next by itself. at is zero if it happens at once. what is empty if
 // nothing will happen.
 func (c *Cluster) next() (what string, at time.Time) {
-	view, now := c.read(cluster.Simulated), time.Now()
-	for _, kind := range workloads.All() {
-		for _, workload := range view.List(kind.Name, "") {
-			if result, err := cluster.Plan(view, workload, now); err == nil && !result.Empty() {
-				return result.Actions[0].String(), at
-			}
-		}
+	if write := cluster.NextWrite(c.read(cluster.Simulated), time.Now()); write != nil { // these are few kinds
+		return write.String(), at
 	}
-	view = c.read(c.allKinds())
+	// A kubelet may have written since then, so the controllers have to be idle in this view, too.
+	view, now := c.read(c.allKinds()), time.Now()
+	if write := cluster.NextWrite(view, now); write != nil {
+		return write.String(), at
+	}
 	if result := c.plan(view, now); !result.Empty() {
 		return result.Actions[0].String(), at
 	}
