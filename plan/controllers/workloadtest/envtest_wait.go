@@ -1,8 +1,10 @@
 package workloadtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -34,6 +36,8 @@ func (c *Cluster) why(view cluster.View, ref plan.Ref) string {
 const (
 	// patience is how long RolledOut waits if nothing happens and nothing is about to.
 	patience = 3 * time.Second
+	// slowestWrite is how long RolledOut waits for a write that the API server may refuse forever.
+	slowestWrite = 10 * time.Second
 	// limit is how long something may be about to happen.
 	limit = time.Minute
 )
@@ -61,12 +65,15 @@ func (c *Cluster) Settle() {
 // RolledOut waits until a workload is rolled out, or a Job is complete. The test fails if the
 // cluster becomes idle before that. The failure message shows what happened to the workload.
 // With the update strategy OnDelete, all pods have to be ready, but may have an old template.
+//
+// Earlier calls, such as SetPodReady or the deletion of a pod, take effect on the workload first.
+// RolledOut waits neither for other workloads, nor for the controllers that the test runs.
 func (c *Cluster) RolledOut(workload client.Object) {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
 	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		view := c.read(cluster.Simulated)
-		why := c.why(view, ref)
+		view := c.readAfterPendingWrites(ref)
+		why := cmp.Or(c.why(view, ref), cluster.AwaitedReplacement(view, ref, time.Now()))
 		c.report()
 		if why == "" {
 			return
@@ -85,6 +92,28 @@ func (c *Cluster) RolledOut(workload client.Object) {
 			c.mu.Lock()
 			defer c.mu.Unlock()
 			c.t.Fatalf("%s is not rolled out: %s\n%s", ref, why, forecast.Past(c.history, ref))
+		}
+	}
+}
+
+// readAfterPendingWrites reads the cluster. It reads again while the status says that a workload is
+// rolled out, but a write is due that may change the status.
+func (c *Cluster) readAfterPendingWrites(ref plan.Ref) cluster.View {
+	c.t.Helper()
+	for start := time.Now(); ; time.Sleep(20 * time.Millisecond) {
+		view, now := c.read(cluster.Simulated), time.Now()
+		if workload := cluster.Find(view, ref); workload == nil || !cluster.IsRolledOut(workload) {
+			return view
+		}
+		all, _ := c.cached() // it takes long to read the other kinds
+		maps.Copy(all, view)
+		write := cluster.PendingWrite(view, ref, c.plan(all, now), now)
+		if write == nil {
+			return view
+		}
+		if now.Sub(start) > slowestWrite {
+			c.t.Logf("workloadtest: %s: the status may be outdated. After %s, the next action is still: %s", ref, slowestWrite, write)
+			return view
 		}
 	}
 }
