@@ -24,7 +24,19 @@ import (
 func (c *Cluster) Why(workload client.Object) string {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
-	return c.why(c.read(cluster.Simulated), ref)
+	view := c.read(cluster.Simulated)
+	why := c.why(view, ref)
+	if why == "" {
+		c.logUnchecked(view, ref)
+	}
+	return why
+}
+
+func (c *Cluster) logUnchecked(view cluster.View, ref plan.Ref) {
+	c.t.Helper()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	cluster.LogUnchecked(c.t, view, ref, c.kubelets.Images)
 }
 
 func (c *Cluster) why(view cluster.View, ref plan.Ref) string {
@@ -76,6 +88,7 @@ func (c *Cluster) RolledOut(workload client.Object) {
 		why := cmp.Or(c.why(view, ref), cluster.AwaitedReplacement(view, ref, time.Now()))
 		c.report()
 		if why == "" {
+			c.logUnchecked(view, ref)
 			return
 		}
 		refusal := c.refusal(ref)

@@ -30,6 +30,15 @@ func (s *search) noteWaits(r *run) {
 	s.Notes = append(s.Notes, cluster.Waits(r.world.cluster.state(), r.world.cluster.Now())...)
 }
 
+// noteFieldSelectors says which bounds count more pods than the user has selected.
+func (s *search) noteFieldSelectors() {
+	for _, b := range s.first.bounds {
+		if fields := b.pods.FieldSelector; fields != nil && !fields.Empty() {
+			s.note("%s ignores the field selector %s. Select the pods by their labels, or count them in Check.", b, fields)
+		}
+	}
+}
+
 // noteIdleness says where the operator has hardly done anything, so that the search proves little.
 func (s *search) noteIdleness() {
 	r := s.first

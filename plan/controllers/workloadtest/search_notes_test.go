@@ -42,3 +42,26 @@ func TestNoteAboutStuckPodAfterDuration(t *testing.T) {
 		t.Errorf("%+v", result)
 	}
 }
+
+// The note also explains why a bound that counts too many pods fails.
+func TestNoteAboutFieldSelector(t *testing.T) {
+	firstPod := client.MatchingFields{"metadata.name": "db-0"}
+	for name, tt := range map[string]struct {
+		require func(*workloadtest.Scenario)
+		fails   bool
+	}{
+		"MinReady(1)": {require: func(s *workloadtest.Scenario) { s.MinReady(1, firstPod) }},
+		"MaxPods(1)":  {require: func(s *workloadtest.Scenario) { s.MaxPods(1, firstPod) }, fails: true},
+	} {
+		result := workloadtest.Outcome(t, func(s *workloadtest.Scenario) {
+			tt.require(s)
+			searchWith(s, func(ctx context.Context, c client.Client) error {
+				return client.IgnoreAlreadyExists(c.Create(ctx, smallSet("db")))
+			})
+		})
+		notes := strings.Count(fmt.Sprint(result.Notes), name+" ignores the field selector metadata.name=db-0")
+		if notes != 1 || (result.Report != "") != tt.fails {
+			t.Errorf("%s: %+v", name, result)
+		}
+	}
+}

@@ -135,12 +135,16 @@ func whyGone(history []sim.Write, ref plan.Ref) string {
 	return "it does not exist: create it first"
 }
 
-// Waits has a line for each workload that is not rolled out. It skips workloads that belong to
-// another workload.
+// Waits has a line for each workload that is not rolled out, or seems broken. It skips workloads
+// that belong to another workload.
 func Waits(view components.View, now time.Time) (lines []string) {
 	for _, kind := range workloads.All() {
 		for _, obj := range view.List(kind.Name, "") {
-			if why := WhyNot(view, nil, RefOf(obj), now); why != "" && !BelongsToWorkload(obj) {
+			why := WhyNot(view, nil, RefOf(obj), now)
+			if why == "" && seemsBroken(view, obj) {
+				why = uncheckedInStatus(obj)
+			}
+			if why != "" && !BelongsToWorkload(obj) {
 				lines = append(lines, fmt.Sprintf("%s: %s", RefOf(obj), why))
 			}
 		}
