@@ -52,7 +52,8 @@ func (w *world) compareDrain() error {
 	}
 	w.Advance(3 * time.Hour)
 	if obstacle := w.obstacle(); expected.IsDone() != (waiting == "" && obstacle == "") {
-		return wrongf("after a drain it is otherwise: %q waits there, %q is in the way, and the forecast was %s", waiting, obstacle, expected)
+		return wrongForecastf(expected.IsDone(),
+			"after a drain it is otherwise: %q waits there, %q is in the way, and the forecast was %s", waiting, obstacle, expected)
 	}
 	return nil
 }
