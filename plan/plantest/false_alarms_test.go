@@ -65,6 +65,30 @@ func TestRulesSkipAnEditThatDoesNotFit(t *testing.T) {
 	}
 }
 
+// Without Wrap, a Step cannot know whether a wrapper has filled in an unset podManagementPolicy.
+func TestStepWithUnsetPodManagementPolicy(t *testing.T) {
+	unset := fromManifest("StatefulSet", "spec: {podManagementPolicy: null}")
+	ordered := fromManifest("StatefulSet", "spec: {podManagementPolicy: OrderedReady}")
+	for name, test := range map[string]struct {
+		rules       plantest.Subject
+		checksOrder bool
+	}{
+		"unset":            {rules: unset},
+		"unset, with Wrap": {rules: plantest.Wrap(unset, showing()), checksOrder: true},
+		"OrderedReady":     {rules: ordered, checksOrder: true},
+	} {
+		subject := plantest.Wrap(test.rules, showing(merging("spec: {podManagementPolicy: Parallel}")))
+		subject.Step = test.rules.Step
+		output := outputOfStates(t, subject)
+		switch {
+		case test.checksOrder && !strings.Contains(output, "guarantee OrderedReady"):
+			t.Errorf("%s: want a broken order, got %q", name, output)
+		case !test.checksOrder && output != "":
+			t.Errorf("%s: a false alarm: %s", name, output)
+		}
+	}
+}
+
 // The names of Jobs count minutes, and the next run of an interval may be later in this minute. A
 // planner would take a Job of that name for the run, at a time for which it has set no Wake.
 func TestNoJobIsDrawnForTheNextRunOfAnInterval(t *testing.T) {
