@@ -81,10 +81,14 @@ func TestTooFewOrTooManyPodsAreLogged(t *testing.T) {
 		"spec.completions is 31":   fromManifest("Job", "spec: {completions: 31, suspend: true}"),
 		"label the Nodes":          fromManifest("DaemonSet", inPod("nodeSelector: {pool: gpu}")),
 		"metadata.ownerReferences": fromManifest("ReplicaSet", owner),
+		"remove its spec.paused":   fromManifest("Deployment", "spec: {paused: true}"),
 	} {
 		output := outputOfStates(t, subject)
 		if (output == "") != (want == "") || !strings.Contains(output, want) || strings.Contains(output, "FAIL") {
 			t.Errorf("want a log with %q, got %q", want, output)
+		}
+		if want != "" && !strings.HasPrefix(output, "the test checks less") {
+			t.Errorf("the log lacks the prefix that the manual names: %q", output)
 		}
 	}
 }
