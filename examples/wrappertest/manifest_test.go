@@ -27,6 +27,6 @@ func manifestScope(t testing.TB, wrapper func(workloads.Kind) workloads.Kind) pl
 	cart.Namespace, cart.Name = "default", builtIn.Start[0].GetName()
 	builtIn.Start[0] = cart
 	scope := plantest.WrapperScope(builtIn, wrapper)
-	scope.Step = withOneMorePod(plantest.Wrap(builtIn, noChanges).Step)
+	scope.Step = withOneMorePod(plantest.Wrap(builtIn, otherChanges).Step)
 	return scope
 }
