@@ -15,11 +15,8 @@ import (
 
 // TestAdvice runs the commands that why advises, and checks that they help:
 //
-//	go test -timeout 30m -run Advice -workloads
+//	go test -timeout 30m -run Advice
 func TestAdvice(t *testing.T) {
-	if !*withWorkloads {
-		t.Skip("it needs -workloads")
-	}
 	c := cluster.Start(t, "--unhealthy-zone-threshold=1")
 	buildTool(t, c)
 	c.AddNodes(t, 1)

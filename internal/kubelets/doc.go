@@ -5,10 +5,10 @@
 //   - TestScenes plays bad releases and repairs with steering, beside RollingUpdate.
 //   - TestPostgreSQL steers the real database of examples/postgresql.
 //   - TestVolumes follows the manual and why, to give each pod its disk back after a reinstall.
+//   - TestAdvice runs the commands that why advises, and checks that they help.
 //   - TestRecord plays the scenes of internal/recordings. With -update, it saves them.
 //
-// With -workloads, TestWorkloads records whole workloads for the tests of plan/why, and TestAdvice
-// runs the commands that why advises.
+// With -workloads, TestWorkloads records whole workloads for the tests of plan/why.
 //
 // The package cluster starts Kubernetes with kubelets, containerd and runc. It needs user
 // namespaces, but no Docker. The script setup prepares its programs, or says what the machine

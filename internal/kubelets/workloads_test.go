@@ -13,7 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/internal/kubelets/cluster"
 )
 
-var withWorkloads = flag.Bool("workloads", false, "run TestWorkloads, which writes plan/why/testdata/rollouts, and TestAdvice")
+var withWorkloads = flag.Bool("workloads", false, "run TestWorkloads, which writes plan/why/testdata/rollouts")
 
 // TestWorkloads records whole workloads for the tests of plan/why. All scenes share one cluster:
 //
