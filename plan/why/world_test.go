@@ -31,6 +31,7 @@ type world struct {
 	died      bool         // node2 has died at some time
 	surprised time.Time    // when something has happened that nobody can know yet
 	foreseen  *why.Answer  // what the last change was to lead to, nil if something else has happened since
+	tooEarly  bool         // a broken image had only just started before that change
 }
 
 // kinds are the workloads that a history can be about.
