@@ -1,0 +1,202 @@
+package workloadtest_test
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+)
+
+// manifest has the fields of an object, as YAML on one line. Each object has the name "web".
+type manifest string
+
+const (
+	aWidget     manifest = "apiVersion: example.com/v1, kind: Widget, "
+	aGadget     manifest = "apiVersion: example.com/v1, kind: Gadget, " // it has no Go type
+	aDeployment manifest = "apiVersion: apps/v1, kind: Deployment, "
+	aPod        manifest = "apiVersion: v1, kind: Pod, "
+	aScale      manifest = "apiVersion: autoscaling/v1, kind: Scale, "
+
+	oldWidget     = aWidget + "spec: {image: old, size: 1}, "
+	newWidget     = aWidget + "spec: {image: new}, "
+	webPodSpec    = "spec: {containers: [{name: web, image: web}]}"
+	webPod        = aPod + webPodSpec
+	webDeployment = aDeployment + "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, " + webPodSpec + "}}, "
+)
+
+func (m manifest) in(namespace string) *unstructured.Unstructured {
+	obj := &unstructured.Unstructured{}
+	utilruntime.Must(yaml.Unmarshal([]byte("{"+m+"}"), obj))
+	obj.SetNamespace(namespace)
+	obj.SetName("web")
+	return obj
+}
+
+// widget is a custom resource. Its spec lacks omitempty, so the Go type adds zero values.
+type widget struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata"`
+
+	Spec struct {
+		Image string `json:"image"`
+		Size  int32  `json:"size"`
+	} `json:"spec"`
+	Status struct {
+		Phase      string             `json:"phase,omitempty"`
+		Conditions []metav1.Condition `json:"conditions,omitempty"`
+	} `json:"status,omitzero"`
+}
+
+func (w *widget) DeepCopyObject() runtime.Object {
+	clone := *w
+	w.DeepCopyInto(&clone.ObjectMeta)
+	clone.Status.Conditions = slices.Clone(w.Status.Conditions)
+	return &clone
+}
+
+func schemeWithWidget() *runtime.Scheme {
+	scheme := newScheme()
+	scheme.AddKnownTypeWithName(schema.GroupVersionKind{Group: "example.com", Version: "v1", Kind: "Widget"}, &widget{})
+	return scheme
+}
+
+// caller sends the requests of one Reconcile.
+type caller struct {
+	ctx       context.Context
+	client    client.Client
+	reader    client.Reader
+	namespace string
+	response  unstructured.Unstructured // to the last request
+}
+
+// object returns the object of the next request, which also takes the response. $version stands for
+// the resourceVersion of the last response.
+func (c *caller) object(m manifest) *unstructured.Unstructured {
+	m = manifest(strings.ReplaceAll(string(m), "$version", c.response.GetResourceVersion()))
+	c.response = *m.in(c.namespace)
+	return &c.response
+}
+
+// step sends a request, or checks a response.
+type step func(*caller) error
+
+type steps []step
+
+func (s steps) run(c *caller) error {
+	for _, step := range s {
+		if err := step(c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+const fieldOwner = client.FieldOwner("db")
+
+func reads(m manifest) step {
+	return func(c *caller) error {
+		obj := c.object(m)
+		return c.reader.Get(c.ctx, client.ObjectKeyFromObject(obj), obj)
+	}
+}
+
+func updates(m manifest) step {
+	return func(c *caller) error { return c.client.Update(c.ctx, c.object(m)) }
+}
+
+func patches(m manifest) step {
+	return func(c *caller) error { return c.client.Patch(c.ctx, c.object(m), client.Merge) }
+}
+
+func applies(m manifest, opts ...client.ApplyOption) step {
+	opts = append([]client.ApplyOption{fieldOwner, client.ForceOwnership}, opts...)
+	return func(c *caller) error {
+		return c.client.Apply(c.ctx, client.ApplyConfigurationFromUnstructured(c.object(m)), opts...)
+	}
+}
+
+func appliesStatus(m manifest, opts ...client.SubResourceApplyOption) step {
+	opts = append([]client.SubResourceApplyOption{fieldOwner, client.ForceOwnership}, opts...)
+	return func(c *caller) error {
+		return c.client.Status().Apply(c.ctx, client.ApplyConfigurationFromUnstructured(c.object(m)), opts...)
+	}
+}
+
+func appliesYAML(m manifest, opts ...client.PatchOption) step {
+	opts = append([]client.PatchOption{fieldOwner, client.ForceOwnership}, opts...)
+	return func(c *caller) error {
+		obj := c.object(m)
+		data, err := yaml.Marshal(obj)
+		utilruntime.Must(err)
+		return c.client.Patch(c.ctx, obj, client.RawPatch(types.ApplyPatchType, data), opts...)
+	}
+}
+
+// scales updates the scale of a Deployment of which the caller knows only the name.
+func scales(fields manifest) step {
+	return func(c *caller) error {
+		scale := &autoscalingv1.Scale{}
+		utilruntime.Must(runtime.DefaultUnstructuredConverter.FromUnstructured(c.object(aScale+fields).Object, scale))
+		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
+		return c.client.SubResource("scale").Update(c.ctx, d, client.WithSubResourceBody(scale))
+	}
+}
+
+func evicts(options *metav1.DeleteOptions) step {
+	return func(c *caller) error {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
+		return c.client.SubResource("eviction").Create(c.ctx, pod, &policyv1.Eviction{DeleteOptions: options})
+	}
+}
+
+func dryRun(request step) step {
+	return func(c *caller) error {
+		original := c.client
+		defer func() { c.client = original }()
+		c.client = client.NewDryRunClient(original)
+		return request(c)
+	}
+}
+
+// fails expects an error of a request.
+func fails(isExpected func(error) bool, request step) step {
+	return func(c *caller) error {
+		if err := request(c); !isExpected(err) {
+			return cmp.Or(err, fmt.Errorf("the request succeeds: %v", c.response.Object))
+		}
+		return nil
+	}
+}
+
+// sees expects a field in the last response. The value is YAML, and null for a missing field.
+func sees(path, value string) step {
+	return func(c *caller) error {
+		var got, want any
+		query := jsonpath.New(path)
+		utilruntime.Must(cmp.Or(query.Parse("{."+path+"}"), utilyaml.Unmarshal([]byte(value), &want)))
+		if found, err := query.FindResults(c.response.Object); err == nil && len(found[0]) > 0 {
+			got = found[0][0].Interface()
+		}
+		if !reflect.DeepEqual(got, want) {
+			return fmt.Errorf("%s is %v, want %v", path, got, want)
+		}
+		return nil
+	}
+}
