@@ -78,7 +78,7 @@ func (t *Tracker) Apply(
 // configuration returns the fields that the field manager is to own.
 func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionKind) *unstructured.Unstructured {
 	content := t.bodyOf(applied)
-	prune(content, keepEmptyMaps)
+	prune(content, isNullOrEmptyList)
 	config := &unstructured.Unstructured{Object: content}
 	if t.ofStatus {
 		config = &unstructured.Unstructured{Object: map[string]any{"status": content["status"]}}

@@ -274,13 +274,14 @@ func contentOf(obj runtime.Object) map[string]any {
 	delete(content, "kind")
 	delete(content, "apiVersion")
 	unstructured.RemoveNestedField(content, "metadata", "managedFields")
-	prune(content, !keepEmptyMaps)
+	prune(content, isEmpty)
 	return content
 }
 
+// specOf returns the spec of an object, with its empty structs.
 func specOf(obj runtime.Object) any {
 	content, _ := cluster.AsJSON[struct{ Spec any }](obj) // see contentOf
-	prune(content.Spec, keepEmptyMaps)
+	prune(content.Spec, isNullOrEmptyList)
 	return content.Spec
 }
 
@@ -293,21 +294,29 @@ func (s *Store) Content(obj client.Object) map[string]any {
 	return s.contents[obj]
 }
 
-const keepEmptyMaps = true
-
-// prune removes empty fields.
-func prune(value any, keepsMaps bool) (isEmpty bool) {
+// prune removes the unwanted fields of a JSON value, the innermost first.
+func prune(value any, isUnwanted func(field any) bool) {
 	switch value := value.(type) {
-	case nil:
-		return true
 	case map[string]any:
-		maps.DeleteFunc(value, func(_ string, field any) bool { return prune(field, keepsMaps) })
-		return len(value) == 0 && !keepsMaps
+		for name, field := range value {
+			prune(field, isUnwanted)
+			if isUnwanted(field) {
+				delete(value, name)
+			}
+		}
 	case []any:
 		for _, item := range value {
-			prune(item, keepsMaps)
+			prune(item, isUnwanted)
 		}
-		return len(value) == 0
 	}
-	return false
+}
+
+func isNullOrEmptyList(field any) bool {
+	list, isList := field.([]any)
+	return field == nil || isList && len(list) == 0
+}
+
+func isEmpty(field any) bool {
+	fields, isMap := field.(map[string]any)
+	return isNullOrEmptyList(field) || isMap && len(fields) == 0
 }
