@@ -52,6 +52,7 @@ func (q requests) noteRead(obj k8sruntime.Object) schema.GroupVersionKind {
 
 // write carries out a write of the operator, with the fault if the fault is here.
 func (q requests) write(verb string, sent any, isLocked bool, send func() error) error {
+	defer q.enter()()
 	r, w := q.run, &q.run.world
 	target := targetOf(sent)
 	kind, original := w.store.KindOf(target), apicalls.Copy(target)
