@@ -18,7 +18,7 @@ import (
 // its writes are places for faults.
 func (r *run) newClient(life *operator.Life) client.Client {
 	q := requests{r, life}
-	return interceptor.NewClient(r.world.server(), interceptor.Funcs{
+	return interceptor.NewClient(r.world.writing, interceptor.Funcs{
 		Get:  q.get,
 		List: q.list,
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {

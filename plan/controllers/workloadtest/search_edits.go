@@ -24,13 +24,10 @@ func (w *world) apply(edit client.Object, h *history.History) error {
 		delete(w.applied, name)
 		if slices.Contains(edited.GetFinalizers(), metav1.FinalizerOrphanDependents) {
 			h.Tell("a user deletes %s, and orphans its dependents", name)
-			orphan := &client.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}
-			if err := w.writer.PrepareDeletion(edited, orphan); err != nil {
-				return err
-			}
-		} else {
-			h.Tell("a user deletes %s", name)
+			orphan := client.PropagationPolicy(metav1.DeletePropagationOrphan)
+			return client.IgnoreNotFound(w.writing.Delete(ctx, edited, orphan))
 		}
+		h.Tell("a user deletes %s", name)
 		return client.IgnoreNotFound(w.writing.Delete(ctx, edited))
 	}
 	last, next := w.applied[name], manifest(edited)

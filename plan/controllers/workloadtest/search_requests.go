@@ -1,9 +1,7 @@
 package workloadtest
 
 import (
-	"context"
 	"maps"
-	"reflect"
 	"runtime"
 	"slices"
 	"strings"
@@ -63,16 +61,11 @@ func (q requests) write(verb string, sent any, isLocked bool, send func() error)
 	}
 	ofStatus := strings.HasSuffix(verb, "status of")
 	r.trace.current = a
-	isStored, err := w.writer.Serve(ofStatus, send)
+	err := send()
 	r.trace.current = nil
 	stored := w.store.Get(kind, client.ObjectKeyFromObject(target))
 	if ofStatus && apierrors.IsNotFound(err) && stored != nil && !q.hasStatus(kind) {
 		r.lacksStatus = append(r.lacksStatus, stored)
-	}
-	store.ReleasePod(target)
-	u, isUnstructured := sent.(*unstructured.Unstructured)
-	if isUnstructured && err == nil && isStored && stored != nil && !strings.HasPrefix(verb, "delete") {
-		err = w.live.Get(context.Background(), client.ObjectKeyFromObject(u), u) // the fake client has stored a copy
 	}
 	if a.hasChanged {
 		r.history.TellWrite(verb+" "+w.nameInHistory(target), a.changes)
@@ -82,20 +75,9 @@ func (q requests) write(verb string, sent any, isLocked bool, send func() error)
 		err = q.inject(r.hooks.afterRequest, a)
 	}
 	if err != nil { // without a response, the operator learns neither the name nor the resourceVersion
-		reset(target, original)
+		r.must(store.Overwrite(sent, original))
 	}
 	return err
-}
-
-// reset gives an object the content of its earlier copy. The copy of a wrapped Unstructured has
-// another type: see [client.ApplyConfigurationFromUnstructured].
-func reset(obj, original client.Object) {
-	wrapper, isUnstructured := obj.(k8sruntime.Unstructured)
-	if u, isPlain := original.(*unstructured.Unstructured); isUnstructured && isPlain {
-		wrapper.SetUnstructuredContent(u.Object)
-		return
-	}
-	reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(original).Elem())
 }
 
 // hasStatus reports whether Search has asked for the status subresource of a kind.
@@ -160,6 +142,6 @@ func targetOf(sent any) client.Object {
 	if obj, isObject := sent.(client.Object); isObject {
 		return obj
 	}
-	content, _ := cluster.AsJSON[map[string]any](sent) // an apply configuration is made for JSON
-	return &unstructured.Unstructured{Object: content}
+	content, _ := cluster.AsJSON[unstructured.Unstructured](sent) // an apply configuration is made for JSON
+	return &content
 }

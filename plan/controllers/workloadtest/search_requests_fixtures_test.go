@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -33,6 +34,8 @@ const (
 	aDeployment manifest = "apiVersion: apps/v1, kind: Deployment, "
 	aPod        manifest = "apiVersion: v1, kind: Pod, "
 	aScale      manifest = "apiVersion: autoscaling/v1, kind: Scale, "
+	aSecret     manifest = "apiVersion: v1, kind: Secret, "
+	aService    manifest = "apiVersion: v1, kind: Service, "
 
 	oldWidget     = aWidget + "spec: {image: old, size: 1}, "
 	newWidget     = aWidget + "spec: {image: new}, "
@@ -117,12 +120,24 @@ func reads(m manifest) step {
 	}
 }
 
+func creates(m manifest) step {
+	return func(c *caller) error { return c.client.Create(c.ctx, c.object(m)) }
+}
+
 func updates(m manifest) step {
 	return func(c *caller) error { return c.client.Update(c.ctx, c.object(m)) }
 }
 
+func deletes(m manifest) step {
+	return func(c *caller) error { return c.client.Delete(c.ctx, c.object(m)) }
+}
+
 func patches(m manifest) step {
 	return func(c *caller) error { return c.client.Patch(c.ctx, c.object(m), client.Merge) }
+}
+
+func patchesStatus(m manifest) step {
+	return func(c *caller) error { return c.client.Status().Patch(c.ctx, c.object(m), client.Merge) }
 }
 
 func applies(m manifest, opts ...client.ApplyOption) step {
@@ -147,6 +162,21 @@ func appliesYAML(m manifest, opts ...client.PatchOption) step {
 		utilruntime.Must(err)
 		return c.client.Patch(c.ctx, obj, client.RawPatch(types.ApplyPatchType, data), opts...)
 	}
+}
+
+func appliesTypedSecret(c *caller) error {
+	secret := corev1apply.Secret("web", c.namespace)
+	err := c.client.Apply(c.ctx, secret, fieldOwner)
+	if hasResponse := secret.ResourceVersion != nil; hasResponse != (err == nil) {
+		panic(fmt.Sprintf("response: %t, error: %v", hasResponse, err)) // an error would only cause a retry
+	}
+	return err
+}
+
+// removesFinalizers updates the last response, in a dry run first.
+func removesFinalizers(c *caller) error {
+	c.response.SetFinalizers(nil)
+	return cmp.Or(c.client.Update(c.ctx, &c.response, client.DryRunAll), c.client.Update(c.ctx, &c.response))
 }
 
 // scales updates the scale of a Deployment of which the caller knows only the name.
@@ -175,6 +205,15 @@ func dryRun(request step) step {
 	}
 }
 
+func ifExists(m manifest, then ...step) step {
+	return func(c *caller) error {
+		if err := reads(m)(c); err != nil {
+			return client.IgnoreNotFound(err)
+		}
+		return steps(then).run(c)
+	}
+}
+
 // fails expects an error of a request.
 func fails(isExpected func(error) bool, request step) step {
 	return func(c *caller) error {
@@ -199,4 +238,31 @@ func sees(path, value string) step {
 		}
 		return nil
 	}
+}
+
+// The remaining functions are interceptors.
+
+func applyLabeledCopy(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
+	labeled := obj.(client.Object).DeepCopyObject().(*unstructured.Unstructured)
+	labeled.SetLabels(map[string]string{"team": "db"})
+	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(labeled), opts...)
+}
+
+func createSecretAndApply(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
+	err := c.Create(ctx, aSecret.in(obj.(client.Object).GetNamespace()))
+	return cmp.Or(client.IgnoreAlreadyExists(err), c.Apply(ctx, obj, opts...))
+}
+
+func applyWithStatus(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
+	const ready = aService + "status: {conditions: [{type: Ready, status: 'True', reason: Up, lastTransitionTime: '2000-01-01T00:00:00Z'}]}"
+	status := client.ApplyConfigurationFromUnstructured(ready.in(obj.(client.Object).GetNamespace()))
+	return cmp.Or(c.Apply(ctx, obj, opts...), c.Status().Apply(ctx, status, client.FieldOwner("other")))
+}
+
+func skipUpdate(context.Context, client.WithWatch, client.Object, ...client.UpdateOption) error {
+	return nil
+}
+
+func patchAsOwner(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+	return c.Patch(ctx, obj, patch, append(slices.Clip(opts), fieldOwner)...)
 }

@@ -44,6 +44,13 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{fails(apierrors.IsNotFound, appliesStatus(aWidget+"status: {phase: Ready}"))},
 		want:      steps{fails(apierrors.IsNotFound, reads(aWidget))},
 	},
+	"apply the status of a missing object with its UID": {
+		reconcile: steps{fails(apierrors.IsNotFound, appliesStatus(aWidget+"metadata: {uid: a}, status: {phase: Ready}"))},
+	},
+	"apply a typed configuration": {
+		reconcile: steps{appliesTypedSecret},
+		want:      steps{reads(aSecret), sees("type", "Opaque")},
+	},
 	"apply with a resourceVersion": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{reads(aWidget), applies(newWidget + "metadata: {resourceVersion: '$version'}")},
@@ -60,6 +67,10 @@ var requestCases = map[string]requestCase{
 		stored:    []manifest{oldWidget},
 		reconcile: steps{fails(apierrors.IsConflict, applies(newWidget+"metadata: {resourceVersion: '1'}"))},
 		want:      steps{reads(aWidget), sees("spec.image", "old")},
+	},
+	"read the response to the apply of a status": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{appliesStatus(aWidget + "status: {phase: Ready}"), sees("spec.image", "old")},
 	},
 
 	// Empty values
@@ -90,9 +101,40 @@ var requestCases = map[string]requestCase{
 		want:      steps{reads(aWidget), sees("spec.image", "old")},
 	},
 	"dry update": {
-		stored:    []manifest{webDeployment},
-		reconcile: steps{dryRun(updates(webDeployment + "metadata: {labels: {a: b}}")), sees("spec.revisionHistoryLimit", "10")},
-		want:      steps{reads(aDeployment), sees("metadata.labels", "null")},
+		stored: []manifest{webDeployment},
+		reconcile: steps{
+			dryRun(updates(webDeployment + "metadata: {labels: {a: b}}")),
+			sees("metadata.labels", "{a: b}"),
+			sees("spec.revisionHistoryLimit", "10"),
+		},
+		want: steps{reads(aDeployment), sees("metadata.labels", "null")},
+	},
+	"dry update without the last finalizer": {
+		stored:    []manifest{oldWidget + "metadata: {finalizers: [example.com/a]}"},
+		reconcile: steps{ifExists(aWidget, deletes(aWidget), reads(aWidget), removesFinalizers)},
+		want:      steps{fails(apierrors.IsNotFound, reads(aWidget))},
+	},
+	"dry run shows the next generation": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{dryRun(applies(newWidget)), sees("metadata.generation", "2")},
+	},
+	"dry create": {
+		reconcile: steps{dryRun(creates(webDeployment)), sees("spec.revisionHistoryLimit", "10"), sees("metadata.resourceVersion", "null")},
+		want:      steps{fails(apierrors.IsNotFound, reads(aDeployment))},
+	},
+	"dry create of an existing object": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{fails(apierrors.IsAlreadyExists, dryRun(creates(newWidget)))},
+	},
+	"dry patch of the status": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{dryRun(patchesStatus(aWidget + "status: {phase: Ready}")), sees("spec.image", "old"), sees("status.phase", "Ready")},
+		want:      steps{reads(aWidget), sees("status", "null")},
+	},
+	"dry eviction": {
+		stored:    []manifest{webPod},
+		reconcile: steps{dryRun(evicts(nil)), evicts(&metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}})},
+		want:      steps{reads(aPod), sees("metadata.deletionTimestamp", "null")},
 	},
 
 	// Other subresources
@@ -101,10 +143,42 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{scales("spec: {replicas: 2}")},
 		want:      steps{reads(aDeployment), sees("spec.replicas", "2")},
 	},
+	"scale with an old resourceVersion": {
+		stored:    []manifest{webDeployment},
+		reconcile: steps{fails(apierrors.IsConflict, scales("metadata: {resourceVersion: '1'}, spec: {replicas: 2}"))},
+		want:      steps{reads(aDeployment), sees("spec.replicas", "1")},
+	},
 	"evict another UID": {
 		stored:    []manifest{webPod},
 		reconcile: steps{fails(apierrors.IsConflict, evicts(metav1.NewPreconditionDeleteOptions("other")))},
 		want:      steps{reads(aPod), sees("metadata.deletionTimestamp", "null")},
+	},
+
+	// Interceptors
+	"an interceptor applies a changed copy": {
+		stored:       []manifest{oldWidget},
+		interceptors: interceptor.Funcs{Apply: applyLabeledCopy},
+		reconcile:    steps{applies(newWidget)},
+		want:         steps{reads(aWidget), sees("metadata.labels", "{team: db}"), sees("spec", "{image: new, size: 1}")},
+	},
+	"an interceptor writes during a dry run": {
+		interceptors: interceptor.Funcs{Apply: createSecretAndApply},
+		reconcile:    steps{dryRun(applies(newWidget))},
+		want:         steps{reads(aSecret), fails(apierrors.IsNotFound, reads(aWidget))},
+	},
+	"an interceptor answers a dry run": {
+		interceptors: interceptor.Funcs{Update: skipUpdate},
+		reconcile:    steps{dryRun(updates(newWidget))},
+	},
+	"an interceptor sets the field owner of a dry run": {
+		interceptors: interceptor.Funcs{Patch: patchAsOwner},
+		reconcile:    steps{dryRun(appliesYAML(newWidget, client.FieldOwner("")))},
+		want:         steps{fails(apierrors.IsNotFound, reads(aWidget))},
+	},
+	"an interceptor applies the status": {
+		interceptors: interceptor.Funcs{Apply: applyWithStatus},
+		reconcile:    steps{applies(aService + "spec: {type: ExternalName, externalName: db}")},
+		want:         steps{reads(aService), sees("status.conditions[0].type", "Ready")},
 	},
 }
 

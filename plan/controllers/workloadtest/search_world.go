@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
@@ -34,9 +33,7 @@ type world struct {
 	live    client.WithWatch // shows what is stored
 	cached  client.WithWatch // shows the cache of the operator
 	writing client.WithWatch // for the writes of the operator and the edits
-	bare    client.WithWatch // writing, without the interceptors of the user
 	cache   *store.Tracker   // of cached
-	writer  *store.Tracker   // of writing
 	random  *rand.Rand
 
 	hasNews bool                     // the simulation has not seen the last write
@@ -54,21 +51,12 @@ func (w *world) connect(
 	w.store = store.New(scheme, options)
 	w.states = state.NewReader(w.store, ignored)
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
-	build := func(tracker *store.Tracker) client.WithWatch {
-		builder := *template
-		return builder.WithStatusSubresource(withStatus...).WithObjectTracker(tracker).Build()
-	}
-	w.cache, w.writer = w.store.Cache(), w.store.Writer()
-	w.live, w.cached, w.writing = build(w.store.Live()), build(w.cache), build(w.writer)
-	template = new(*template).WithInterceptorFuncs(interceptor.Funcs{})
-	w.bare = build(w.writer)
-}
-
-// dryClient returns a client that stores nothing during the current write. A fake client returns
-// from a dry update or patch at once, so only a second request, without DryRun, gets a response.
-func (w *world) dryClient() client.Client {
-	w.writer.PrepareDryRun()
-	return w.bare
+	builder := *template
+	builder.WithStatusSubresource(withStatus...)
+	w.cache = w.store.Cache()
+	w.live = new(builder).WithObjectTracker(w.store.Live()).Build()
+	w.cached = new(builder).WithObjectTracker(w.cache).Build()
+	w.writing = w.store.Writer(builder)
 }
 
 // validate returns an object as the simulation would store it.

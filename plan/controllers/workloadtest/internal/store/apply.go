@@ -1,10 +1,10 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
-	"reflect"
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	clientgoapply "k8s.io/client-go/applyconfigurations"
@@ -21,10 +22,27 @@ import (
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
 )
 
-// PrepareApply passes on what a fake client loses of an apply: it ignores a dry run, and adds the
-// zero values of the Go type to the body. body is called after the interceptors of the user.
-func (t *Tracker) PrepareApply(body func() ([]byte, error), dryRun []string) {
-	t.body, t.isDry = body, len(dryRun) > 0
+// prepareApply keeps the body of an apply, since a fake client would add the zero values of the Go
+// type. It returns a patch with only the metadata that the fake client checks.
+func (t *Tracker) prepareApply(subresource string, obj client.Object, patch client.Patch) (client.Patch, error) {
+	t.ofStatus, t.body = subresource == "status", &unstructured.Unstructured{}
+	data, err := patch.Data(obj)
+	if err := cmp.Or(err, yaml.Unmarshal(data, &t.body.Object)); err != nil {
+		return nil, err
+	}
+	stub := &unstructured.Unstructured{}
+	stub.SetGroupVersionKind(t.body.GroupVersionKind())
+	stub.SetNamespace(obj.GetNamespace())
+	if !t.ofStatus { // with a UID, a missing object is a conflict
+		stub.SetUID(t.body.GetUID())
+	}
+	stub.SetResourceVersion(t.body.GetResourceVersion())
+	stub.SetFinalizers(t.body.GetFinalizers())
+	if stored := t.store.Get(stub.GroupVersionKind(), client.ObjectKeyFromObject(obj)); stored != nil {
+		stub.SetDeletionTimestamp(stored.GetDeletionTimestamp())
+	}
+	data, err = json.Marshal(stub)
+	return client.RawPatch(types.ApplyPatchType, data), err
 }
 
 // Apply is server-side apply. As in Kubernetes, the fields of an object have managers only after
@@ -48,7 +66,7 @@ func (t *Tracker) Apply(
 	if err != nil {
 		return err
 	}
-	request := fmt.Sprint(options.FieldManager, force, string(text))
+	request := fmt.Sprint(options.FieldManager, force, t.ofStatus, string(text))
 	before := t.store.Get(kind, client.ObjectKeyFromObject(config))
 	var base runtime.Object
 	switch {
@@ -77,46 +95,19 @@ func (t *Tracker) Apply(
 
 // configuration returns the fields that the field manager is to own.
 func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionKind) *unstructured.Unstructured {
-	content := t.bodyOf(applied)
-	prune(content, isNullOrEmptyList)
-	config := &unstructured.Unstructured{Object: content}
-	if t.ofStatus {
-		config = &unstructured.Unstructured{Object: map[string]any{"status": content["status"]}}
-		config.SetName(applied.GetName())
-		config.SetNamespace(applied.GetNamespace())
-	} else {
-		delete(content, "status")
+	config := t.body
+	if config == nil { // the request has passed no server: an interceptor of a read has sent it
+		config = &unstructured.Unstructured{Object: contentOf(applied)}
 	}
+	maps.DeleteFunc(config.Object, func(name string, _ any) bool { return (name == "status") != t.ofStatus })
+	prune(config.Object, isNullOrEmptyList)
 	config.SetGroupVersionKind(kind)
+	config.SetNamespace(applied.GetNamespace())
+	config.SetName(applied.GetName())
 	config.SetResourceVersion("")
+	config.SetDeletionTimestamp(nil)
 	config.SetManagedFields(nil)
 	return config
-}
-
-// bodyOf returns an applied object as it was sent, unless an interceptor applies another object.
-func (t *Tracker) bodyOf(applied client.Object) map[string]any {
-	content := contentOf(applied)
-	if t.body == nil {
-		return content
-	}
-	var sent map[string]any
-	decoded := reflect.New(reflect.TypeOf(applied).Elem()).Interface().(client.Object)
-	data, err := t.body()
-	if err != nil || yaml.Unmarshal(data, &sent) != nil ||
-		runtime.DefaultUnstructuredConverter.FromUnstructured(sent, decoded) != nil {
-		return content
-	}
-	// The fake client changes these fields, and the part that is not applied.
-	decoded.SetResourceVersion(applied.GetResourceVersion())
-	decoded.SetDeletionTimestamp(applied.GetDeletionTimestamp())
-	expected := contentOf(decoded)
-	for _, fields := range []map[string]any{content, expected} {
-		maps.DeleteFunc(fields, func(name string, _ any) bool { return (name == "status") != t.ofStatus })
-	}
-	if !reflect.DeepEqual(content, expected) {
-		return content
-	}
-	return sent
 }
 
 // builtInTypes has the schemas of all kinds of Kubernetes. It takes long to make.
@@ -124,8 +115,8 @@ var builtInTypes = sync.OnceValue(func() managedfields.TypeConverter {
 	return clientgoapply.NewTypeConverter(clientgoscheme.Scheme)
 })
 
-// managed is what a request applies. An apply of the status leaves alone what the same field manager
-// has applied to the rest of the object.
+// managed is what a request applies. An apply of the status leaves alone what the same field
+// manager has applied to the rest of the object.
 type managed struct {
 	kind        schema.GroupVersionKind
 	subresource string
@@ -135,12 +126,12 @@ func (s *Store) managerOf(part managed) (_ *managedfields.FieldManager, err erro
 	if s.managers[part] != nil {
 		return s.managers[part], nil
 	}
-	kind, types := part.kind, managedfields.NewDeducedTypeConverter()
+	kind, converter := part.kind, managedfields.NewDeducedTypeConverter()
 	if clientgoscheme.Scheme.Recognizes(kind) && cluster.IsBuiltIn(kind) { // projects add their kinds to that scheme
-		types = builtInTypes()
+		converter = builtInTypes()
 	}
 	s.managers[part], err = managedfields.NewDefaultFieldManager(
-		types, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
+		converter, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
 	return s.managers[part], err
 }
 

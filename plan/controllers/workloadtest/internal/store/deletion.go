@@ -27,25 +27,25 @@ func hasContainers(obj client.Object) bool {
 // terminating object that has no finalizer. The finalizer is never stored.
 const holdFinalizer = "workloadtest/terminating"
 
-// HoldPod keeps a fake client from removing a terminating pod that it writes.
-func HoldPod(obj client.Object) {
+// holdPod keeps a fake client from removing a terminating pod that it writes.
+func holdPod(obj client.Object) {
 	if obj.GetDeletionTimestamp() != nil && hasContainers(obj) {
 		obj.SetFinalizers(append(slices.Clone(obj.GetFinalizers()), holdFinalizer))
 	}
 }
 
-// ReleasePod undoes HoldPod.
-func ReleasePod(obj client.Object) {
+// releasePod undoes holdPod.
+func releasePod(obj client.Object) {
 	if i := slices.Index(obj.GetFinalizers(), holdFinalizer); i >= 0 {
 		obj.SetFinalizers(slices.Delete(slices.Clone(obj.GetFinalizers()), i, i+1))
 	}
 }
 
-// PrepareDeletion follows the options that a fake client ignores.
-func (t *Tracker) PrepareDeletion(obj client.Object, options *client.DeleteOptions) error {
+// prepareDeletion follows the options that a fake client ignores.
+func (t *Tracker) prepareDeletion(obj client.Object, options *client.DeleteOptions) error {
 	kind := t.store.KindOf(obj)
 	stored := t.store.Get(kind, client.ObjectKeyFromObject(obj))
-	if stored == nil || len(options.DryRun) > 0 {
+	if stored == nil {
 		return nil
 	}
 	if wanted := options.Preconditions; wanted != nil {
@@ -58,7 +58,7 @@ func (t *Tracker) PrepareDeletion(obj client.Object, options *client.DeleteOptio
 		}
 	}
 	t.isGraceful = options.GracePeriodSeconds == nil || *options.GracePeriodSeconds > 0
-	if policy := options.PropagationPolicy; policy != nil && *policy == metav1.DeletePropagationOrphan {
+	if policy := options.PropagationPolicy; policy != nil && *policy == metav1.DeletePropagationOrphan && !t.isDry {
 		t.store.orphanDependents(stored)
 	}
 	return nil
@@ -77,20 +77,20 @@ func (s *Store) orphanDependents(owner client.Object) {
 	}
 }
 
-// SpendBudget refuses the eviction of a pod that a PodDisruptionBudget protects.
-func (s *Store) SpendBudget(obj client.Object) error {
-	pod, exists := s.Get(cluster.PodKind, client.ObjectKeyFromObject(obj)).(*corev1.Pod)
+// spendBudget refuses the eviction of a pod that a PodDisruptionBudget protects.
+func (t *Tracker) spendBudget(obj client.Object) error {
+	pod, exists := t.store.Get(cluster.PodKind, client.ObjectKeyFromObject(obj)).(*corev1.Pod)
 	if !exists {
 		return nil // the fake client refuses the request
 	}
 	budgets := cluster.View{}
-	for _, budget := range s.All(cluster.BudgetKind) {
+	for _, budget := range t.store.All(cluster.BudgetKind) {
 		budgets[cluster.BudgetKind.Kind] = append(budgets[cluster.BudgetKind.Kind], budget)
 	}
 	writes, err := components.Evict(pod, time.Now(), budgets)
 	for _, write := range writes {
-		if update, ok := write.(plan.UpdateStatus); ok && update.Target().Kind == cluster.BudgetKind.Kind {
-			s.Commit(update.Before, update.After)
+		if update, ok := write.(plan.UpdateStatus); ok && update.Target().Kind == cluster.BudgetKind.Kind && !t.isDry {
+			t.store.Commit(update.Before, update.After)
 		}
 	}
 	return err

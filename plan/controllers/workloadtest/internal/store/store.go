@@ -179,6 +179,15 @@ func (s *Store) Commit(before, after client.Object) {
 
 // Create stores a new object.
 func (s *Store) Create(obj client.Object) error {
+	if err := s.prepareCreation(obj); err != nil {
+		return err
+	}
+	s.Commit(nil, obj)
+	return nil
+}
+
+// prepareCreation completes a new object, or refuses it.
+func (s *Store) prepareCreation(obj client.Object) error {
 	kind := s.KindOf(obj)
 	if s.Get(kind, client.ObjectKeyFromObject(obj)) != nil {
 		return apierrors.NewAlreadyExists(resourceOf(kind).GroupResource(), obj.GetName())
@@ -190,15 +199,22 @@ func (s *Store) Create(obj client.Object) error {
 		obj.SetCreationTimestamp(metav1.NewTime(time.Now().Truncate(time.Second)))
 	}
 	obj.SetGeneration(max(obj.GetGeneration(), 1))
-	if err := s.admit(nil, obj); err != nil {
-		return err
-	}
-	s.Commit(nil, obj)
-	return nil
+	return s.admit(nil, obj)
 }
 
-// keepMetadata copies the fields that a client cannot change.
-func keepMetadata(before, after client.Object) {
+// replace stores the next version of an object, if it differs from the current one.
+func (s *Store) replace(before, after client.Object) error {
+	hasChanged, err := s.prepareUpdate(before, after)
+	if hasChanged {
+		s.Commit(before, after)
+	} else if err == nil {
+		s.keepManagers(before, after)
+	}
+	return err
+}
+
+// prepareUpdate completes the next version of an object, or refuses it.
+func (s *Store) prepareUpdate(before, after client.Object) (hasChanged bool, err error) {
 	after.SetUID(before.GetUID())
 	after.SetCreationTimestamp(before.GetCreationTimestamp())
 	after.SetResourceVersion(before.GetResourceVersion())
@@ -206,21 +222,15 @@ func keepMetadata(before, after client.Object) {
 	if before.GetDeletionTimestamp() != nil {
 		after.SetDeletionTimestamp(before.GetDeletionTimestamp())
 	}
-}
-
-// replace stores the next version of an object, if it differs from the current one.
-func (s *Store) replace(before, after client.Object) error {
-	keepMetadata(before, after)
 	if err := s.admit(before, after); err != nil {
-		return err
+		return false, err
 	}
 	old, next := maps.Clone(s.Content(before)), contentOf(after)
 	// Content lacks an empty struct such as "tls: {}". The simulation adds some to its own kinds.
 	hasNewSpec := !slices.Contains(cluster.Simulated, s.KindOf(after)) &&
 		!reflect.DeepEqual(specOf(before), specOf(after))
 	if !hasNewSpec && reflect.DeepEqual(old, next) {
-		s.keepManagers(before, after)
-		return nil
+		return false, nil
 	}
 	for _, content := range []map[string]any{old, next} {
 		delete(content, "metadata")
@@ -229,8 +239,7 @@ func (s *Store) replace(before, after client.Object) error {
 	if hasNewSpec || !reflect.DeepEqual(old, next) {
 		after.SetGeneration(before.GetGeneration() + 1)
 	}
-	s.Commit(before, after)
-	return nil
+	return true, nil
 }
 
 // keepManagers stores who manages the fields of an object that is otherwise unchanged.

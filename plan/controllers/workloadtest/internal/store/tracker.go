@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
@@ -27,17 +28,16 @@ type Tracker struct {
 
 	// These describe the request that is being served. A fake client does not pass them on.
 	isReversed bool // a list
-	isGraceful bool // a running pod that is deleted stays until its containers have stopped
 	write
 }
 
-// write is what a tracker knows about one write.
+// write is what a tracker knows about the write that a [server] serves.
 type write struct {
-	ofStatus  bool                   // what is applied is a status
-	body      func() ([]byte, error) // of an apply
-	isDry     bool                   // nothing is to be stored
-	dryResult client.Object          // the response to a dry run
-	isStored  bool                   // an object was created or updated
+	isGraceful bool                       // a running pod that is deleted stays until its containers have stopped
+	isDry      bool                       // nothing is to be stored
+	ofStatus   bool                       // what is applied is a status
+	body       *unstructured.Unstructured // of an apply
+	response   client.Object              // the result, if it is not stored
 }
 
 // Live returns a tracker for everybody who reads what is stored.
@@ -46,20 +46,8 @@ func (s *Store) Live() *Tracker { return &Tracker{store: s} }
 // Cache returns a tracker for the reads of the operator, which may be stale.
 func (s *Store) Cache() *Tracker { return &Tracker{store: s, isCached: true} }
 
-// Writer returns a tracker for the writes of the operator and of the user.
-func (s *Store) Writer() *Tracker { return &Tracker{store: s, isGraceful: true} }
-
 // ReverseLists says whether lists come in reverse order from now on.
 func (t *Tracker) ReverseLists(isReversed bool) { t.isReversed = isReversed }
-
-// Serve sends one write through the fake client of the tracker. It reports whether that has created
-// or updated an object, which a dry run does not.
-func (t *Tracker) Serve(ofStatus bool, send func() error) (isStored bool, err error) {
-	t.write = write{ofStatus: ofStatus}
-	defer func() { t.write, t.isGraceful = write{}, true }()
-	err = send()
-	return t.isStored, err
-}
 
 // Initial returns the scheme and the objects of a builder.
 func Initial(builder fake.ClientBuilder) (*runtime.Scheme, []client.Object) {
@@ -85,9 +73,8 @@ func (t *Tracker) Add(runtime.Object) error { return nil }
 func (t *Tracker) Get(
 	resource schema.GroupVersionResource, namespace, name string, _ ...metav1.GetOptions,
 ) (runtime.Object, error) {
-	if result := t.dryResult; result != nil { // the fake client reads its response
-		t.dryResult = nil
-		return result, nil
+	if t.response != nil { // the fake client reads its response
+		return apicalls.Copy(t.response), nil
 	}
 	t.store.mu.Lock()
 	defer t.store.mu.Unlock()
@@ -97,7 +84,7 @@ func (t *Tracker) Get(
 	}
 	obj := apicalls.Copy(stored)
 	if t.isGraceful {
-		HoldPod(obj)
+		holdPod(obj)
 	}
 	return obj, nil
 }
@@ -127,23 +114,22 @@ func (t *Tracker) Create(_ schema.GroupVersionResource, obj runtime.Object, _ st
 	return t.save(nil, obj.(client.Object))
 }
 
-// PrepareDryRun makes the rest of the current write a dry run. The next Get returns its result.
-func (t *Tracker) PrepareDryRun() { t.isDry = true }
-
 // save creates or replaces an object, unless the write is a dry run.
-func (t *Tracker) save(before, after client.Object) error {
-	t.isStored = !t.isDry
+func (t *Tracker) save(before, after client.Object) (err error) {
 	switch {
+	case t.isDry && before == nil:
+		t.response, err = after, t.store.prepareCreation(after)
+		after.SetResourceVersion("")
+		after.SetUID("") // the next new object gets that UID
 	case t.isDry:
-		if before != nil {
-			keepMetadata(before, after)
-		}
-		t.dryResult = after
-		return t.store.admit(before, after)
+		t.response = after
+		_, err = t.store.prepareUpdate(before, after)
 	case before == nil:
-		return t.store.Create(after)
+		err = t.store.Create(after)
+	default:
+		err = t.store.replace(before, after)
 	}
-	return t.store.replace(before, after)
+	return err
 }
 
 func (t *Tracker) Update(
@@ -168,7 +154,7 @@ func (t *Tracker) update(resource schema.GroupVersionResource, after client.Obje
 	if before == nil {
 		return apierrors.NewNotFound(resource.GroupResource(), after.GetName())
 	}
-	ReleasePod(after)
+	releasePod(after)
 	if len(before.GetManagedFields()) > 0 { // the object was applied before
 		fields, err := t.store.managerOf(managed{kind: t.store.KindOf(after)})
 		if err != nil {
