@@ -73,6 +73,23 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{appliesStatus(aWidget + "status: {phase: Ready}"), sees("spec.image", "old")},
 	},
 
+	// Terminating objects
+	"apply to a terminating object": {
+		stored:    []manifest{oldWidget + "metadata: {finalizers: [example.com/a]}"},
+		reconcile: steps{deletes(aWidget), applies(newWidget), sees("metadata.finalizers", "[example.com/a]")},
+		want:      steps{reads(aWidget), sees("spec.image", "new")},
+	},
+	"apply to a terminating object in a patch": {
+		stored:    []manifest{oldWidget + "metadata: {finalizers: [example.com/a]}"},
+		reconcile: steps{deletes(aWidget), appliesYAML(newWidget)},
+		want:      steps{reads(aWidget), sees("spec.image", "new")},
+	},
+	"remove the last finalizer with an apply": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{ifExists(aWidget, applies(aWidget+"metadata: {finalizers: [example.com/a]}"), deletes(aWidget), applies(aWidget))},
+		want:      steps{fails(apierrors.IsNotFound, reads(aWidget))},
+	},
+
 	// Empty values
 	"apply an empty struct": {
 		reconcile: steps{applies(aGadget + "spec: {selfSigned: {}}")},

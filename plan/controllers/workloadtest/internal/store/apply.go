@@ -37,7 +37,7 @@ func (t *Tracker) prepareApply(subresource string, obj client.Object, patch clie
 		stub.SetUID(t.body.GetUID())
 	}
 	stub.SetResourceVersion(t.body.GetResourceVersion())
-	stub.SetFinalizers(t.body.GetFinalizers())
+	stub.SetFinalizers([]string{holdFinalizer}) // only the merged object shows whether a finalizer remains
 	if stored := t.store.Get(stub.GroupVersionKind(), client.ObjectKeyFromObject(obj)); stored != nil {
 		stub.SetDeletionTimestamp(stored.GetDeletionTimestamp())
 	}
@@ -87,6 +87,12 @@ func (t *Tracker) Apply(
 		return err
 	}
 	after := merged.(client.Object)
+	isFinalized := after.GetDeletionTimestamp() != nil && len(after.GetFinalizers()) == 0 && !hasContainers(after)
+	if isFinalized && !t.isDry {
+		t.store.Remove(after)
+		t.response = after
+		return nil
+	}
 	if err = t.save(before, after); err == nil && !t.isDry {
 		t.store.applied[request] = after.GetResourceVersion()
 	}

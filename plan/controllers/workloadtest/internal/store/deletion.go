@@ -23,8 +23,8 @@ func hasContainers(obj client.Object) bool {
 		(pod.DeletionGracePeriodSeconds == nil || *pod.DeletionGracePeriodSeconds > 0)
 }
 
-// holdFinalizer is on a terminating pod while a fake client writes it. A fake client removes each
-// terminating object that has no finalizer. The finalizer is never stored.
+// holdFinalizer is on a terminating pod or an applied object while a fake client writes it. A fake
+// client removes each terminating object that has no finalizer. The finalizer is never stored.
 const holdFinalizer = "workloadtest/terminating"
 
 // holdPod keeps a fake client from removing a terminating pod that it writes.
