@@ -73,6 +73,33 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{appliesStatus(aWidget + "status: {phase: Ready}"), sees("spec.image", "old")},
 	},
 
+	// Lists with several field owners
+	"apply a second finalizer": {
+		stored:    []manifest{aGadget + "metadata: {finalizers: [example.com/a]}"},
+		reconcile: steps{applies(aGadget + "metadata: {finalizers: [example.com/b]}")},
+		want:      steps{reads(aGadget), sees("metadata.finalizers", "[example.com/a, example.com/b]")},
+	},
+	"apply a second owner reference": {
+		reconcile: steps{
+			applies(aWidget+"metadata: {ownerReferences: [{apiVersion: a/v1, kind: A, name: a, uid: a}]}", client.FieldOwner("a")),
+			applies(aWidget+"metadata: {ownerReferences: [{apiVersion: b/v1, kind: B, name: b, uid: b}]}", client.FieldOwner("b")),
+			sees("metadata.ownerReferences", "[{apiVersion: a/v1, kind: A, name: a, uid: a}, {apiVersion: b/v1, kind: B, name: b, uid: b}]"),
+		},
+	},
+	"apply a second condition": {
+		stored: []manifest{oldWidget},
+		reconcile: steps{
+			appliesStatus(aWidget+"status: {conditions: [{type: Ready, status: 'True'}]}", client.FieldOwner("a")),
+			appliesStatus(aWidget+"status: {conditions: [{type: Saved, status: 'True'}]}", client.FieldOwner("b")),
+		},
+		want: steps{reads(aWidget), sees("status.conditions[0].type", "Ready"), sees("status.conditions[1].type", "Saved")},
+	},
+	"apply conditions without a type": {
+		stored:    []manifest{aGadget},
+		reconcile: steps{appliesStatus(aGadget + "status: {conditions: [{name: a}, {name: b}]}")},
+		want:      steps{reads(aGadget), sees("status.conditions", "[{name: a}, {name: b}]")},
+	},
+
 	// Terminating objects
 	"apply to a terminating object": {
 		stored:    []manifest{oldWidget + "metadata: {finalizers: [example.com/a]}"},

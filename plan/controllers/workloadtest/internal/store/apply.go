@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,11 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	clientgoapply "k8s.io/client-go/applyconfigurations"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/cluster"
 )
 
 // prepareApply keeps the body of an apply, since a fake client would add the zero values of the Go
@@ -116,11 +111,6 @@ func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionK
 	return config
 }
 
-// builtInTypes has the schemas of all kinds of Kubernetes. It takes long to make.
-var builtInTypes = sync.OnceValue(func() managedfields.TypeConverter {
-	return clientgoapply.NewTypeConverter(clientgoscheme.Scheme)
-})
-
 // managed is what a request applies. An apply of the status leaves alone what the same field
 // manager has applied to the rest of the object.
 type managed struct {
@@ -128,13 +118,14 @@ type managed struct {
 	subresource string
 }
 
-func (s *Store) managerOf(part managed) (_ *managedfields.FieldManager, err error) {
+func (s *Store) managerOf(part managed) (*managedfields.FieldManager, error) {
 	if s.managers[part] != nil {
 		return s.managers[part], nil
 	}
-	kind, converter := part.kind, managedfields.NewDeducedTypeConverter()
-	if clientgoscheme.Scheme.Recognizes(kind) && cluster.IsBuiltIn(kind) { // projects add their kinds to that scheme
-		converter = builtInTypes()
+	kind := part.kind
+	converter, err := s.schemaOf(kind)
+	if err != nil {
+		return nil, err
 	}
 	s.managers[part], err = managedfields.NewDefaultFieldManager(
 		converter, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
