@@ -127,6 +127,11 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{patches(aGadget + "spec: {selfSigned: {}}")},
 		want:      steps{reads(aGadget), sees("spec", "{selfSigned: {}}")},
 	},
+	"apply an empty list": {
+		stored:    []manifest{aGadget + "spec: {hosts: [a]}"},
+		reconcile: steps{applies(aGadget + "spec: {hosts: []}")},
+		want:      steps{reads(aGadget), sees("spec", "{hosts: []}")},
+	},
 
 	// Dry runs
 	"dry apply": {

@@ -101,7 +101,7 @@ func (t *Tracker) configuration(applied client.Object, kind schema.GroupVersionK
 		config = &unstructured.Unstructured{Object: contentOf(applied)}
 	}
 	maps.DeleteFunc(config.Object, func(name string, _ any) bool { return (name == "status") != t.ofStatus })
-	prune(config.Object, isNullOrEmptyList)
+	prune(config.Object, isNull)
 	config.SetGroupVersionKind(kind)
 	config.SetNamespace(applied.GetNamespace())
 	config.SetName(applied.GetName())

@@ -287,10 +287,10 @@ func contentOf(obj runtime.Object) map[string]any {
 	return content
 }
 
-// specOf returns the spec of an object, with its empty structs.
+// specOf returns the spec of an object, with its empty structs and lists.
 func specOf(obj runtime.Object) any {
 	content, _ := cluster.AsJSON[struct{ Spec any }](obj) // see contentOf
-	prune(content.Spec, isNullOrEmptyList)
+	prune(content.Spec, isNull)
 	return content.Spec
 }
 
@@ -320,12 +320,14 @@ func prune(value any, isUnwanted func(field any) bool) {
 	}
 }
 
-func isNullOrEmptyList(field any) bool {
-	list, isList := field.([]any)
-	return field == nil || isList && len(list) == 0
-}
+func isNull(field any) bool { return field == nil }
 
 func isEmpty(field any) bool {
-	fields, isMap := field.(map[string]any)
-	return isNullOrEmptyList(field) || isMap && len(fields) == 0
+	switch field := field.(type) {
+	case map[string]any:
+		return len(field) == 0
+	case []any:
+		return len(field) == 0
+	}
+	return field == nil
 }
