@@ -72,6 +72,8 @@ func (w *world) validate(before, sent client.Object) (client.Object, error) {
 
 // populate starts the simulation with the initial objects, and lets their pods start.
 func (w *world) populate(t testing.TB, images map[string]Behavior, initial []client.Object) error {
+	// Unwrap exists from controller-runtime 0.25 on. Before that, the interceptors also see some
+	// requests of the cluster, and a test may count on them.
 	plain := client.Client(w.live)
 	if intercepted, ok := plain.(interface{ Unwrap() client.WithWatch }); ok {
 		plain = intercepted.Unwrap()
