@@ -29,19 +29,23 @@ import (
 type manifest string
 
 const (
-	aWidget     manifest = "apiVersion: example.com/v1, kind: Widget, "
-	aGadget     manifest = "apiVersion: example.com/v1, kind: Gadget, " // it has no Go type
-	aDeployment manifest = "apiVersion: apps/v1, kind: Deployment, "
-	aPod        manifest = "apiVersion: v1, kind: Pod, "
-	aScale      manifest = "apiVersion: autoscaling/v1, kind: Scale, "
-	aSecret     manifest = "apiVersion: v1, kind: Secret, "
-	aService    manifest = "apiVersion: v1, kind: Service, "
+	aWidget      manifest = "apiVersion: example.com/v1, kind: Widget, "
+	aGadget      manifest = "apiVersion: example.com/v1, kind: Gadget, " // it has no Go type
+	aDeployment  manifest = "apiVersion: apps/v1, kind: Deployment, "
+	aStatefulSet manifest = "apiVersion: apps/v1, kind: StatefulSet, "
+	aClaim       manifest = "apiVersion: v1, kind: PersistentVolumeClaim, "
+	aPod         manifest = "apiVersion: v1, kind: Pod, "
+	aScale       manifest = "apiVersion: autoscaling/v1, kind: Scale, "
+	aSecret      manifest = "apiVersion: v1, kind: Secret, "
+	aService     manifest = "apiVersion: v1, kind: Service, "
 
 	oldWidget     = aWidget + "spec: {image: old, size: 1}, "
 	newWidget     = aWidget + "spec: {image: new}, "
 	webPodSpec    = "spec: {containers: [{name: web, image: web}]}"
 	webPod        = aPod + webPodSpec
-	webDeployment = aDeployment + "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, " + webPodSpec + "}}, "
+	webPods       = "selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, " + webPodSpec + "}"
+	webDeployment = aDeployment + "spec: {" + webPods + "}, "
+	dataClaim     = aClaim + "metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"
 )
 
 func (m manifest) in(namespace string) *unstructured.Unstructured {

@@ -51,6 +51,10 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{appliesTypedSecret},
 		want:      steps{reads(aSecret), sees("type", "Opaque")},
 	},
+	"apply a claim template with its kind": {
+		reconcile: steps{applies(aStatefulSet + "spec: {" + webPods + ", volumeClaimTemplates: [{" + dataClaim + "}]}")},
+		want:      steps{reads(aStatefulSet), sees("metadata.generation", "1")},
+	},
 	"apply with a resourceVersion": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{reads(aWidget), applies(newWidget + "metadata: {resourceVersion: '$version'}")},

@@ -8,10 +8,12 @@ import (
 	"maps"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
@@ -24,6 +26,11 @@ func (s *Store) admit(before, after client.Object) error {
 	kind := s.KindOf(after)
 	if !cluster.IsBuiltIn(kind) {
 		return nil
+	}
+	if set, ok := after.(*appsv1.StatefulSet); ok {
+		for i := range set.Spec.VolumeClaimTemplates {
+			set.Spec.VolumeClaimTemplates[i].TypeMeta = metav1.TypeMeta{} // an API server stores protobuf, which lacks it
+		}
 	}
 	// The spec of a pod is immutable, and the pods of workloads have only the defaults of a
 	// template.
