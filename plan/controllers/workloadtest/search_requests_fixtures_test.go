@@ -177,6 +177,19 @@ func appliesTypedSecret(c *caller) error {
 	return err
 }
 
+// addsSecretLabel applies the fields that the operator owns, and one more label.
+func addsSecretLabel(key string) step {
+	return func(c *caller) error {
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
+		if err := c.reader.Get(c.ctx, client.ObjectKeyFromObject(secret), secret); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+		config, err := corev1apply.ExtractSecret(secret, string(fieldOwner))
+		utilruntime.Must(err)
+		return c.client.Apply(c.ctx, config.WithLabels(map[string]string{key: "set"}), fieldOwner)
+	}
+}
+
 // removesFinalizers updates the last response, in a dry run first.
 func removesFinalizers(c *caller) error {
 	c.response.SetFinalizers(nil)

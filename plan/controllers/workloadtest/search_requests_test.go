@@ -55,6 +55,10 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{applies(aStatefulSet + "spec: {" + webPods + ", volumeClaimTemplates: [{" + dataClaim + "}]}")},
 		want:      steps{reads(aStatefulSet), sees("metadata.generation", "1")},
 	},
+	"extract, change and apply": {
+		reconcile: steps{addsSecretLabel("a"), addsSecretLabel("b")},
+		want:      steps{reads(aSecret), sees("metadata.labels", "{a: set, b: set}")},
+	},
 	"apply with a resourceVersion": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{reads(aWidget), applies(newWidget + "metadata: {resourceVersion: '$version'}")},

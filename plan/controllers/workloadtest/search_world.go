@@ -53,6 +53,7 @@ func (w *world) connect(
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
 	builder := *template
 	builder.WithStatusSubresource(withStatus...)
+	builder.WithReturnManagedFields() // ExtractDeployment and similar functions read them
 	w.cache = w.store.Cache()
 	w.live = new(builder).WithObjectTracker(w.store.Live()).Build()
 	w.cached = new(builder).WithObjectTracker(w.cache).Build()
