@@ -119,6 +119,11 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{deletes(aWidget), appliesYAML(newWidget)},
 		want:      steps{reads(aWidget), sees("spec.image", "new")},
 	},
+	"apply the first status to a terminating object": {
+		stored:    []manifest{oldWidget + "metadata: {finalizers: [example.com/a]}"},
+		reconcile: steps{deletes(aWidget), appliesStatus(aWidget + "status: {phase: Deleting}")},
+		want:      steps{reads(aWidget), sees("status.phase", "Deleting")},
+	},
 	"remove the last finalizer with an apply": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{ifExists(aWidget, applies(aWidget+"metadata: {finalizers: [example.com/a]}"), deletes(aWidget), applies(aWidget))},

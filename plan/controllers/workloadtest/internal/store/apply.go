@@ -32,7 +32,7 @@ func (t *Tracker) prepareApply(subresource string, obj client.Object, patch clie
 		stub.SetUID(t.body.GetUID())
 	}
 	stub.SetResourceVersion(t.body.GetResourceVersion())
-	stub.SetFinalizers([]string{holdFinalizer}) // only the merged object shows whether a finalizer remains
+	hold(stub) // only the merged object shows whether a finalizer remains
 	if stored := t.store.Get(stub.GroupVersionKind(), client.ObjectKeyFromObject(obj)); stored != nil {
 		stub.SetDeletionTimestamp(stored.GetDeletionTimestamp())
 	}

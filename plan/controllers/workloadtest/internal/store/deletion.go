@@ -30,12 +30,16 @@ const holdFinalizer = "workloadtest/terminating"
 // holdPod keeps a fake client from removing a terminating pod that it writes.
 func holdPod(obj client.Object) {
 	if obj.GetDeletionTimestamp() != nil && hasContainers(obj) {
-		obj.SetFinalizers(append(slices.Clone(obj.GetFinalizers()), holdFinalizer))
+		hold(obj)
 	}
 }
 
-// releasePod undoes holdPod.
-func releasePod(obj client.Object) {
+func hold(obj client.Object) {
+	obj.SetFinalizers(append(slices.Clone(obj.GetFinalizers()), holdFinalizer))
+}
+
+// release undoes hold.
+func release(obj client.Object) {
 	if i := slices.Index(obj.GetFinalizers(), holdFinalizer); i >= 0 {
 		obj.SetFinalizers(slices.Delete(slices.Clone(obj.GetFinalizers()), i, i+1))
 	}

@@ -64,7 +64,7 @@ func (s server) begin(dryRun *[]string) (end func()) {
 // respond completes the response to a create or an update. A fake client gives the tracker only a
 // typed copy of an Unstructured.
 func (s server) respond(ctx context.Context, c client.Reader, obj client.Object, err error) error {
-	defer releasePod(obj)
+	defer release(obj)
 	if _, isUnstructured := obj.(*unstructured.Unstructured); err != nil || !isUnstructured {
 		return err
 	}
@@ -124,11 +124,13 @@ func (s server) patchSubresource(
 ) (err error) {
 	options := new(client.SubResourcePatchOptions).ApplyOptions(opts)
 	defer s.begin(&options.DryRun)()
-	defer releasePod(obj)
+	obj = cmp.Or(options.SubResourceBody, obj)
+	defer release(obj)
 	if patch.Type() == types.ApplyPatchType {
-		if patch, err = s.tracker.prepareApply(name, cmp.Or(options.SubResourceBody, obj), patch); err != nil {
+		if patch, err = s.tracker.prepareApply(name, obj, patch); err != nil {
 			return err
 		}
+		hold(obj) // or the fake client hides that a terminating object lacks the status subresource
 	}
 	if name == "" {
 		return c.Patch(ctx, obj, patch, &options.PatchOptions)

@@ -154,7 +154,7 @@ func (t *Tracker) update(resource schema.GroupVersionResource, after client.Obje
 	if before == nil {
 		return apierrors.NewNotFound(resource.GroupResource(), after.GetName())
 	}
-	releasePod(after)
+	release(after)
 	if len(before.GetManagedFields()) > 0 { // the object was applied before
 		fields, err := t.store.managerOf(managed{kind: t.store.KindOf(after)})
 		if err != nil {
