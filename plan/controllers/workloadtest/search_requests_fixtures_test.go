@@ -271,7 +271,8 @@ func createSecretAndApply(ctx context.Context, c client.WithWatch, obj runtime.A
 }
 
 func applyWithStatus(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
-	const ready = aService + "status: {conditions: [{type: Ready, status: 'True', reason: Up, lastTransitionTime: '2000-01-01T00:00:00Z'}]}"
+	const ready = aService +
+		"status: {conditions: [{type: Ready, status: 'True', reason: Up, lastTransitionTime: '2000-01-01T00:00:00Z'}]}"
 	status := client.ApplyConfigurationFromUnstructured(ready.in(obj.(client.Object).GetNamespace()))
 	return cmp.Or(c.Apply(ctx, obj, opts...), c.Status().Apply(ctx, status, client.FieldOwner("other")))
 }

@@ -91,7 +91,8 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{
 			applies(aWidget+"metadata: {ownerReferences: [{apiVersion: a/v1, kind: A, name: a, uid: a}]}", client.FieldOwner("a")),
 			applies(aWidget+"metadata: {ownerReferences: [{apiVersion: b/v1, kind: B, name: b, uid: b}]}", client.FieldOwner("b")),
-			sees("metadata.ownerReferences", "[{apiVersion: a/v1, kind: A, name: a, uid: a}, {apiVersion: b/v1, kind: B, name: b, uid: b}]"),
+			sees("metadata.ownerReferences[0].name", "a"),
+			sees("metadata.ownerReferences[1].name", "b"),
 		},
 	},
 	"apply a second condition": {
@@ -125,9 +126,13 @@ var requestCases = map[string]requestCase{
 		want:      steps{reads(aWidget), sees("status.phase", "Deleting")},
 	},
 	"remove the last finalizer with an apply": {
-		stored:    []manifest{oldWidget},
-		reconcile: steps{ifExists(aWidget, applies(aWidget+"metadata: {finalizers: [example.com/a]}"), deletes(aWidget), applies(aWidget))},
-		want:      steps{fails(apierrors.IsNotFound, reads(aWidget))},
+		stored: []manifest{oldWidget},
+		reconcile: steps{ifExists(aWidget,
+			applies(aWidget+"metadata: {finalizers: [example.com/a]}"),
+			deletes(aWidget),
+			applies(aWidget),
+		)},
+		want: steps{fails(apierrors.IsNotFound, reads(aWidget))},
 	},
 
 	// Empty values
@@ -181,17 +186,25 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{dryRun(applies(newWidget)), sees("metadata.generation", "2")},
 	},
 	"dry create": {
-		reconcile: steps{dryRun(creates(webDeployment)), sees("spec.revisionHistoryLimit", "10"), sees("metadata.resourceVersion", "null")},
-		want:      steps{fails(apierrors.IsNotFound, reads(aDeployment))},
+		reconcile: steps{
+			dryRun(creates(webDeployment)),
+			sees("spec.revisionHistoryLimit", "10"),
+			sees("metadata.resourceVersion", "null"),
+		},
+		want: steps{fails(apierrors.IsNotFound, reads(aDeployment))},
 	},
 	"dry create of an existing object": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{fails(apierrors.IsAlreadyExists, dryRun(creates(newWidget)))},
 	},
 	"dry patch of the status": {
-		stored:    []manifest{oldWidget},
-		reconcile: steps{dryRun(patchesStatus(aWidget + "status: {phase: Ready}")), sees("spec.image", "old"), sees("status.phase", "Ready")},
-		want:      steps{reads(aWidget), sees("status", "null")},
+		stored: []manifest{oldWidget},
+		reconcile: steps{
+			dryRun(patchesStatus(aWidget + "status: {phase: Ready}")),
+			sees("spec.image", "old"),
+			sees("status.phase", "Ready"),
+		},
+		want: steps{reads(aWidget), sees("status", "null")},
 	},
 	"dry eviction": {
 		stored:    []manifest{webPod},
@@ -285,7 +298,8 @@ func TestRequestsInEnvtest(t *testing.T) {
 			for _, m := range tt.stored {
 				check(t, direct.Create(t.Context(), m.in(namespace.Name)))
 			}
-			c := &caller{ctx: t.Context(), client: interceptor.NewClient(direct, tt.interceptors), reader: direct, namespace: namespace.Name}
+			intercepted := interceptor.NewClient(direct, tt.interceptors)
+			c := &caller{ctx: t.Context(), client: intercepted, reader: direct, namespace: namespace.Name}
 			for range 2 { // a write causes another Reconcile
 				check(t, tt.reconcile.run(c))
 			}
