@@ -1,7 +1,6 @@
 package workloadtest
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -78,14 +77,15 @@ func (c *Cluster) Settle() {
 // cluster becomes idle before that. The failure message shows what happened to the workload.
 // With the update strategy OnDelete, all pods have to be ready, but may have an old template.
 //
-// Earlier calls, such as SetPodReady or the deletion of a pod, take effect on the workload first.
-// RolledOut waits neither for other workloads, nor for the controllers that the test runs.
+// Earlier calls, such as SetPodReady or the deletion of a pod, take effect on the workload first. If
+// that needs a write that is refused, or a stop of more than a minute, RolledOut logs a warning and
+// goes on. It does not wait for other workloads to roll out, or for the controllers of the test.
 func (c *Cluster) RolledOut(workload client.Object) {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
 	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		view := c.readAfterPendingWrites(ref)
-		why := cmp.Or(c.why(view, ref), cluster.AwaitedReplacement(view, ref, time.Now()))
+		view := c.readUpToDate(ref)
+		why := c.why(view, ref)
 		c.report()
 		if why == "" {
 			c.logUnchecked(view, ref)
@@ -100,7 +100,9 @@ func (c *Cluster) RolledOut(workload client.Object) {
 		} else if refusal != "" {
 			c.t.Fatalf("%s is not rolled out: %s", ref, why)
 		}
-		if next, at := c.next(); next == "" || c.idle(start, at) > limit {
+		next, at := c.next()
+		isIdle := next == "" && c.idle(start) >= patience // the rollout may have ended during that read
+		if isIdle || c.idle(start, at) > limit {
 			c.report()
 			c.mu.Lock()
 			defer c.mu.Unlock()
@@ -109,23 +111,30 @@ func (c *Cluster) RolledOut(workload client.Object) {
 	}
 }
 
-// readAfterPendingWrites reads the cluster. It reads again while the status says that a workload is
-// rolled out, but a write is due that may change the status.
-func (c *Cluster) readAfterPendingWrites(ref plan.Ref) cluster.View {
+// readUpToDate reads the cluster. It reads again while the status says that a workload is rolled out,
+// but something is on its way that may change the status.
+func (c *Cluster) readUpToDate(ref plan.Ref) cluster.View {
 	c.t.Helper()
-	for start := time.Now(); ; time.Sleep(20 * time.Millisecond) {
+	start, timeout := time.Now(), slowestWrite
+	for ; ; time.Sleep(50 * time.Millisecond) {
 		view, now := c.read(cluster.Simulated), time.Now()
-		if workload := cluster.Find(view, ref); workload == nil || !cluster.IsRolledOut(workload) {
+		workload := cluster.Find(view, ref)
+		if workload == nil || !cluster.IsRolledOut(workload) {
 			return view
 		}
-		all, _ := c.cached() // it takes long to read the other kinds
-		maps.Copy(all, view)
-		write := cluster.PendingWrite(view, ref, c.plan(all, now), now)
-		if write == nil {
+		pending := cluster.PendingReplacement(view, workload, now)
+		if pending != "" {
+			timeout = limit // a container may use its grace period
+		} else {
+			all, _ := c.cached() // it takes long to read the other kinds
+			maps.Copy(all, view)
+			pending = cluster.PendingWrite(view, workload, c.plan(all, now), now)
+		}
+		if pending == "" {
 			return view
 		}
-		if now.Sub(start) > slowestWrite {
-			c.t.Logf("workloadtest: %s: the status may be outdated. After %s, the next action is still: %s", ref, slowestWrite, write)
+		if now.Sub(start) > timeout {
+			c.t.Logf("workloadtest: %s: the status may be outdated. After %s, the next action is still: %s", ref, timeout, pending)
 			return view
 		}
 	}

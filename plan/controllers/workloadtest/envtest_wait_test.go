@@ -32,6 +32,7 @@ func TestWaitsInEnvtest(t *testing.T) {
 		"broken workloads": testBrokenWorkloads,
 		"earlier calls":    testEarlierCalls,
 		"other workloads":  testOtherWorkloads,
+		"restarted pod":    testRestartedPod,
 		"surplus pod":      testSurplusPod,
 		"refused status":   testRefusedStatus,
 		"half a deletion":  testHalfADeletion,
@@ -130,8 +131,19 @@ func testEarlierCalls(e envtestCase) {
 			call:     func(e envtestCase) { e.cluster.Image("web", workloadtest.NeverReady) },
 			cause:    "is running, but is not ready",
 		},
+		"new image in a pod": {
+			strategy: "ReplicaSet",
+			call: func(e envtestCase) {
+				e.cluster.Image("web", workloadtest.Behavior{Stop: 3 * time.Second})
+				e.cluster.Image("bad", workloadtest.NeverReady)
+				pod := e.firstPod()
+				pod.Spec.Containers[0].Image = "bad"
+				check(e, e.server.Client.Update(e.Context(), pod))
+			},
+			cause: "is not rolled out",
+		},
 		"deletion":      {strategy: "Deployment RollingUpdate", call: deleteForGood(0), cause: cannotStart.Reason},
-		"slow deletion": {strategy: "StatefulSet RollingUpdate", call: deleteForGood(3 * time.Second), cause: cannotStart.Reason},
+		"slow deletion": {strategy: "StatefulSet OnDelete", call: deleteForGood(3 * time.Second), cause: cannotStart.Reason},
 	} {
 		e.run(name, func(e envtestCase) {
 			workload := allStrategies()[tt.strategy]
@@ -160,6 +172,22 @@ func testOtherWorkloads(e envtestCase) {
 	}
 	if e.cluster.Why(slow) == "" {
 		e.Error("RolledOut has waited for another workload")
+	}
+}
+
+// A pod that has restarted may take longer to stop than RolledOut waits in an idle cluster.
+func testRestartedPod(e envtestCase) {
+	ds := allStrategies()["DaemonSet RollingUpdate"]
+	e.create(ds)
+	e.cluster.Image("web", workloadtest.Behavior{Stop: 6 * time.Second})
+	e.cluster.RolledOut(ds)
+	pod := e.firstPod()
+	e.cluster.Finish(pod, 1)
+	e.cluster.RolledOut(ds)
+	check(e, e.server.Client.Delete(e.Context(), pod))
+	e.cluster.RolledOut(ds)
+	if !isGone(e.T, e.server.Client, pod) {
+		e.Error("RolledOut has not waited for the new pod")
 	}
 }
 

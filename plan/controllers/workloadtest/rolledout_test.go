@@ -163,6 +163,13 @@ func TestUncheckedWorkloads(t *testing.T) {
 			},
 			want: "Check status.replicas",
 		},
+		"no pod can crash": {
+			strategy: "Deployment RollingUpdate",
+			edit: func(cluster *workloadtest.FakeCluster, d client.Object) {
+				cluster.Image("web", workloadtest.FinishesAfter(time.Hour, 1))
+				d.(*appsv1.Deployment).Spec.Replicas = new(int32(0))
+			},
+		},
 		"late crash": {
 			strategy: "Deployment RollingUpdate",
 			edit: func(cluster *workloadtest.FakeCluster, _ client.Object) {
@@ -189,4 +196,36 @@ func TestUncheckedWorkloads(t *testing.T) {
 			log.expectLine(tt.wantOfSettle)
 		})
 	}
+}
+
+func TestUncheckedDeletions(t *testing.T) {
+	for want, deleted := range map[string]client.Object{
+		"it is being deleted": deployment(1, "web"),
+		"the Node of pod":     &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node1"}},
+	} {
+		d, log := deployment(1, "web"), &logged{TB: t}
+		d.Finalizers = []string{"example.com/cleanup"}
+		c := fake.NewClientBuilder().WithObjects(d).Build()
+		cluster := workloadtest.Fake(log, c)
+		cluster.RolledOut(d)
+		check(t, c.Create(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node2"}}))
+		check(t, c.Delete(t.Context(), deleted))
+		cluster.RolledOut(d)
+		log.expectLine(want)
+	}
+}
+
+// A restart in the past is no reason to give up on a pod that is terminating.
+func TestUpdateOfRestartedPod(t *testing.T) {
+	set := smallSet("web")
+	c := fake.NewClientBuilder().WithObjects(set).Build()
+	cluster := workloadtest.Fake(t, c)
+	cluster.Image("db:1", workloadtest.Behavior{Stop: 10 * time.Second})
+	cluster.Settle()
+	cluster.Finish(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web-0"}}, 1)
+	cluster.Settle()
+	get(t, c, set).Spec.Template.Spec.Containers[0].Image = "db:2"
+	check(t, c.Update(t.Context(), set))
+	cluster.RolledOut(set)
+	expectReady(t, c, 2, "db:2")
 }

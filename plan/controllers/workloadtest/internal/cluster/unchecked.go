@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // LogUnchecked logs one line if a workload counts as rolled out, but may be broken. It does not fail,
@@ -20,12 +19,18 @@ import (
 func LogUnchecked(t testing.TB, view components.View, ref plan.Ref, images map[string]components.Behavior) {
 	t.Helper()
 	workload := Find(view, ref)
-	if line := cmp.Or(uncheckedInStatus(workload), uncheckedExit(workload, images)); line != "" {
+	if workload == nil { // a complete Job after its TTL
+		return
+	}
+	if line := cmp.Or(uncheckedInStatus(workload), uncheckedInPods(view, workload, images)); line != "" {
 		t.Logf("workloadtest: %s: %s", ref, line)
 	}
 }
 
 func uncheckedInStatus(workload plan.Object) string {
+	if workload.GetDeletionTimestamp() != nil {
+		return "it counts as rolled out, but it is being deleted. Check its finalizers"
+	}
 	const oldPods = "it counts as rolled out, but some pods have an old template. Check status."
 	switch set := workload.(type) {
 	case *batchv1.CronJob:
@@ -49,17 +54,22 @@ func uncheckedInStatus(workload plan.Object) string {
 	return ""
 }
 
-// uncheckedExit names a container that is only ready between its restarts.
-func uncheckedExit(workload plan.Object, images map[string]components.Behavior) string {
-	if !keepsPods(workload) {
-		return ""
-	}
-	spec := workloads.Template(workload).Spec
-	sidecars := slices.DeleteFunc(slices.Clone(spec.InitContainers), func(c corev1.Container) bool { return !isSidecar(c) })
-	for _, container := range slices.Concat(sidecars, spec.Containers) {
-		if run := behaviorOf(container, images).Run; run > 0 {
-			return fmt.Sprintf("it counts as rolled out, but container %s exits after %s. Check the restartCount in its pods",
-				container.Name, run)
+// uncheckedInPods names a pod that is only ready for a while.
+func uncheckedInPods(view components.View, workload plan.Object, images map[string]components.Behavior) string {
+	_, pods := familyOf(view, workload)
+	for _, pod := range pods {
+		if pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning {
+			continue
+		}
+		if Find(view, plan.Ref{Kind: "Node", Name: pod.Spec.NodeName}) == nil {
+			return fmt.Sprintf("it counts as rolled out, but the Node of pod %s is gone. Delete that pod, and check again", pod.Name)
+		}
+		sidecars := slices.DeleteFunc(slices.Clone(pod.Spec.InitContainers), func(c corev1.Container) bool { return !isSidecar(c) })
+		for _, container := range slices.Concat(sidecars, pod.Spec.Containers) {
+			if run := behaviorOf(container, images).Run; run > 0 {
+				return fmt.Sprintf("it counts as rolled out, but container %s exits after %s. Check the restartCount in its pods",
+					container.Name, run)
+			}
 		}
 	}
 	return ""
