@@ -12,6 +12,7 @@ import (
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -226,6 +227,15 @@ func ifExists(m manifest, then ...step) step {
 	return func(c *caller) error {
 		if err := reads(m)(c); err != nil {
 			return client.IgnoreNotFound(err)
+		}
+		return steps(then).run(c)
+	}
+}
+
+func ifMissing(m manifest, then ...step) step {
+	return func(c *caller) error {
+		if err := reads(m)(c); !apierrors.IsNotFound(err) {
+			return err
 		}
 		return steps(then).run(c)
 	}

@@ -95,13 +95,19 @@ var requestCases = map[string]requestCase{
 			sees("metadata.ownerReferences[1].name", "b"),
 		},
 	},
-	"apply a second condition": {
+	"apply conditions after a patch": {
 		stored: []manifest{oldWidget},
-		reconcile: steps{
-			appliesStatus(aWidget+"status: {conditions: [{type: Ready, status: 'True'}]}", client.FieldOwner("a")),
-			appliesStatus(aWidget+"status: {conditions: [{type: Saved, status: 'True'}]}", client.FieldOwner("b")),
-		},
-		want: steps{reads(aWidget), sees("status.conditions[0].type", "Ready"), sees("status.conditions[1].type", "Saved")},
+		reconcile: steps{ifMissing(aSecret,
+			patchesStatus(aWidget+"status: {conditions: [{type: Starting, status: 'True'}]}"),
+			appliesStatus(aWidget+"status: {conditions: [{type: Ready, status: 'True'}]}"),
+			creates(aSecret),
+		)},
+		want: steps{reads(aWidget), sees("status.conditions[0].type", "Ready"), sees("status.conditions[1]", "null")},
+	},
+	"apply two conditions of one type": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{appliesStatus(aWidget + "status: {conditions: [{type: Saved, status: 'False'}, {type: Saved, status: 'True'}]}")},
+		want:      steps{reads(aWidget), sees("status.conditions[1].type", "Saved")},
 	},
 	"apply conditions without a type": {
 		stored:    []manifest{aGadget},

@@ -24,8 +24,6 @@ spec:
               phase: {type: string}
               conditions:
                 type: array
-                x-kubernetes-list-type: map
-                x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
                   required: [type]

@@ -123,7 +123,7 @@ func (s *Store) managerOf(part managed) (*managedfields.FieldManager, error) {
 		return s.managers[part], nil
 	}
 	kind := part.kind
-	converter, err := s.schemaOf(kind)
+	converter, err := schemaOf(kind)
 	if err != nil {
 		return nil, err
 	}

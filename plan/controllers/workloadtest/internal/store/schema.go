@@ -2,10 +2,8 @@ package store
 
 import (
 	"fmt"
-	"reflect"
 	"sync"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	clientgoapply "k8s.io/client-go/applyconfigurations"
@@ -22,7 +20,7 @@ var builtInTypes = sync.OnceValue(func() managedfields.TypeConverter {
 })
 
 // customSchema has the lists of a custom resource whose items can have different field managers.
-// The metadata is the same for all kinds, and the conditions are as [metav1.Condition] prescribes.
+// Only the metadata is the same for all kinds. Many CustomResourceDefinitions merge no conditions.
 const customSchema = `
 x-kubernetes-group-version-kind: [{group: %q, version: %q, kind: %q}]
 type: object
@@ -32,14 +30,10 @@ properties:
     properties:
       finalizers: {type: array, items: {type: string}, x-kubernetes-list-type: set}
       ownerReferences: {type: array, items: {type: object}, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [uid]}
-  status:
-    type: object
-    properties:
-      conditions: {type: array, items: {type: object}, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [type]}
 `
 
 // schemaOf says how an apply merges the fields of a kind.
-func (s *Store) schemaOf(kind schema.GroupVersionKind) (managedfields.TypeConverter, error) {
+func schemaOf(kind schema.GroupVersionKind) (managedfields.TypeConverter, error) {
 	if cluster.IsBuiltIn(kind) {
 		return builtInTypes(), nil
 	}
@@ -47,24 +41,6 @@ func (s *Store) schemaOf(kind schema.GroupVersionKind) (managedfields.TypeConver
 	if err := yaml.Unmarshal(fmt.Appendf(nil, customSchema, kind.Group, kind.Version, kind.Kind), custom); err != nil {
 		return nil, err
 	}
-	if fieldType(s.scheme.AllKnownTypes()[kind], "Status", "Conditions") != reflect.TypeFor[[]metav1.Condition]() {
-		delete(custom.Properties, "status") // other conditions may lack a type, or repeat it
-	}
 	const preserveUnknownFields = true
 	return managedfields.NewTypeConverter(map[string]*spec.Schema{kind.Kind: custom}, preserveUnknownFields)
-}
-
-// fieldType returns the type of a nested field of a struct, or nil.
-func fieldType(t reflect.Type, path ...string) reflect.Type {
-	for _, name := range path {
-		if t != nil && t.Kind() == reflect.Pointer {
-			t = t.Elem()
-		}
-		if t == nil || t.Kind() != reflect.Struct {
-			return nil
-		}
-		field, _ := t.FieldByName(name)
-		t = field.Type
-	}
-	return t
 }
