@@ -3,10 +3,12 @@ package workloadtest_test
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
@@ -207,6 +209,29 @@ func scales(fields manifest) step {
 	}
 }
 
+func readsScale(c *caller) error {
+	d, scale := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}, &autoscalingv1.Scale{}
+	err := c.client.SubResource("scale").Get(c.ctx, d, scale)
+	if err == nil && scale.UID == "" {
+		panic("the scale is not that of a stored object") // an error would only cause a retry
+	}
+	return err
+}
+
+// concurrently runs each step in several goroutines.
+func concurrently(each ...step) step {
+	return func(c *caller) error {
+		var group sync.WaitGroup
+		all := slices.Repeat(each, 4)
+		errs := make([]error, len(all))
+		for i, step := range all {
+			group.Go(func() { errs[i] = step(new(*c)) })
+		}
+		group.Wait()
+		return errors.Join(errs...)
+	}
+}
+
 func evicts(options *metav1.DeleteOptions) step {
 	return func(c *caller) error {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
@@ -285,6 +310,11 @@ func applyWithStatus(ctx context.Context, c client.WithWatch, obj runtime.ApplyC
 		"status: {conditions: [{type: Ready, status: 'True', reason: Up, lastTransitionTime: '2000-01-01T00:00:00Z'}]}"
 	status := client.ApplyConfigurationFromUnstructured(ready.in(obj.(client.Object).GetNamespace()))
 	return cmp.Or(c.Apply(ctx, obj, opts...), c.Status().Apply(ctx, status, client.FieldOwner("other")))
+}
+
+func applyConcurrently(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
+	requests := concurrently(applies(aSecret), dryRun(applies(newWidget)), reads(aDeployment), readsScale)
+	return requests(&caller{ctx: ctx, client: c, reader: c, namespace: obj.(client.Object).GetNamespace()})
 }
 
 func skipUpdate(context.Context, client.WithWatch, client.Object, ...client.UpdateOption) error {

@@ -256,6 +256,12 @@ var requestCases = map[string]requestCase{
 		reconcile:    steps{dryRun(appliesYAML(newWidget, client.FieldOwner("")))},
 		want:         steps{fails(apierrors.IsNotFound, reads(aWidget))},
 	},
+	"an interceptor sends concurrent requests": {
+		stored:       []manifest{webDeployment},
+		interceptors: interceptor.Funcs{Apply: applyConcurrently},
+		reconcile:    steps{applies(aSecret)},
+		want:         steps{reads(aSecret), fails(apierrors.IsNotFound, reads(aWidget))},
+	},
 	"an interceptor applies the status": {
 		interceptors: interceptor.Funcs{Apply: applyWithStatus},
 		reconcile:    steps{applies(aService + "spec: {type: ExternalName, externalName: db}")},

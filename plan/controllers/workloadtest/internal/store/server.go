@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"reflect"
+	"sync"
 
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -21,8 +22,10 @@ import (
 // interceptors of the builder, a [server], a fake client and a [Tracker], in this order.
 func (s *Store) Writer(builder fake.ClientBuilder) client.WithWatch {
 	interceptors := takeInterceptors(&builder)
-	srv := server{tracker: s.Live()}
+	srv := server{tracker: s.Live(), mu: &sync.Mutex{}}
 	corrected := interceptor.NewClient(builder.WithObjectTracker(srv.tracker).Build(), interceptor.Funcs{
+		Get:               srv.get,
+		SubResourceGet:    srv.getSubresource,
 		Create:            srv.create,
 		Update:            srv.update,
 		Patch:             srv.patch,
@@ -50,15 +53,36 @@ func takeInterceptors(builder *fake.ClientBuilder) (taken interceptor.Funcs) {
 	return taken
 }
 
-// server tells a tracker what a fake client does not pass on. It serves one write at a time.
-type server struct{ tracker *Tracker }
+// server tells a tracker what a fake client does not pass on.
+type server struct {
+	tracker *Tracker
+	mu      *sync.Mutex // or a request of another goroutine gets the body or the response of a write
+}
 
 // begin starts a write. It moves the option DryRun to the tracker, since a fake client returns from
 // a dry run at once, without a response.
 func (s server) begin(dryRun *[]string) (end func()) {
+	s.mu.Lock()
 	s.tracker.write = write{isDry: len(*dryRun) > 0, isGraceful: true}
 	*dryRun = nil
-	return func() { s.tracker.write = write{} }
+	return func() {
+		s.tracker.write = write{}
+		s.mu.Unlock()
+	}
+}
+
+func (s server) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return c.Get(ctx, key, obj, opts...)
+}
+
+func (s server) getSubresource(
+	ctx context.Context, c client.Client, name string, obj, sub client.Object, opts ...client.SubResourceGetOption,
+) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return c.SubResource(name).Get(ctx, obj, sub, opts...)
 }
 
 // respond completes the response to a create or an update. A fake client gives the tracker only a
