@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
@@ -263,6 +264,19 @@ func ifMissing(m manifest, then ...step) step {
 			return err
 		}
 		return steps(then).run(c)
+	}
+}
+
+// changesNothing expects that a later request has the same response as the last request.
+func changesNothing(request step) step {
+	return func(c *caller) error {
+		before := c.response.DeepCopy()
+		time.Sleep(time.Second) // the resolution of the times in managedFields
+		err := request(c)
+		if err == nil && !reflect.DeepEqual(before, &c.response) {
+			panic(fmt.Sprintf("got %v, want %v", c.response.Object, before.Object)) // an error would only cause a retry
+		}
+		return err
 	}
 }
 

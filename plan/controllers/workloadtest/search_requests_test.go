@@ -168,6 +168,13 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{dryRun(appliesYAML(newWidget)), sees("spec", "{image: new, size: 1}")},
 		want:      steps{reads(aWidget), sees("spec.image", "old")},
 	},
+	"dry apply shows no drift": {
+		reconcile: steps{
+			applies(aSecret + "stringData: {a: b}"),
+			patches(aSecret + "metadata: {labels: {a: b}}"),
+			changesNothing(dryRun(applies(aSecret + "stringData: {a: b}"))),
+		},
+	},
 	"dry patch": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{dryRun(patches(newWidget)), sees("spec", "{image: new, size: 1}")},

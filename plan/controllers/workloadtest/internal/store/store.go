@@ -230,6 +230,9 @@ func (s *Store) prepareUpdate(before, after client.Object) (hasChanged bool, err
 	hasNewSpec := !slices.Contains(cluster.Simulated, s.KindOf(after)) &&
 		!reflect.DeepEqual(specOf(before), specOf(after))
 	if !hasNewSpec && reflect.DeepEqual(old, next) {
+		if hasSameManagers(before, after) { // an API server does not write only to change their times
+			after.SetManagedFields(apicalls.Copy(before).GetManagedFields())
+		}
 		return false, nil
 	}
 	for _, content := range []map[string]any{old, next} {
@@ -240,6 +243,19 @@ func (s *Store) prepareUpdate(before, after client.Object) (hasChanged bool, err
 		after.SetGeneration(before.GetGeneration() + 1)
 	}
 	return true, nil
+}
+
+// hasSameManagers compares managed fields without their times, which also decide their order.
+func hasSameManagers(a, b client.Object) bool {
+	entries := func(obj client.Object) map[string]bool {
+		set := map[string]bool{}
+		for _, entry := range obj.GetManagedFields() {
+			entry.Time = nil
+			set[entry.String()] = true
+		}
+		return set
+	}
+	return maps.Equal(entries(a), entries(b))
 }
 
 // keepManagers stores who manages the fields of an object that is otherwise unchanged.
