@@ -326,3 +326,21 @@ func TestRequestsInEnvtest(t *testing.T) {
 		})
 	}
 }
+
+// A check may compare all metadata with an expected object, as with a plain fake client.
+func TestSearchShowsManagedFieldsToChecksOnRequest(t *testing.T) {
+	for isRequested, manager := range map[bool]string{false: "null", true: string(fieldOwner)} {
+		workloadtest.Search(t, func(s *scenario) {
+			searchWith(s, func(ctx context.Context, c client.Client) error {
+				return applies(aSecret + "type: Opaque")(&caller{ctx: ctx, client: c, namespace: "default"})
+			})
+			if isRequested {
+				s.Client.WithReturnManagedFields()
+			}
+			want := steps{reads(aSecret), sees("metadata.managedFields[0].manager", manager)}
+			s.Final = func(ctx context.Context, c client.Reader) error {
+				return want.run(&caller{ctx: ctx, reader: c, namespace: "default"})
+			}
+		})
+	}
+}

@@ -114,7 +114,7 @@ func (r *run) build(t *testing.T) {
 		Version: cmp.Or(r.hooks.seed, 1000), NoDefaults: r.search.noDefaults,
 		Defaulted: r.trace.noteDefaults, Written: r.observe,
 	})
-	r.APIReader = r.world.live
+	r.APIReader = r.world.reader
 	for _, c := range r.controllers {
 		if c.Kind, err = apiutil.GVKForObject(c.Object, scheme); err != nil {
 			r.fail("the scheme of the Client does not know the kind to reconcile: %v", err)

@@ -30,7 +30,8 @@ type world struct {
 	store   *store.Store
 	states  *state.Reader
 	cluster *FakeCluster
-	live    client.WithWatch // shows what is stored
+	live    client.WithWatch // shows what is stored, to the checks and the cluster
+	reader  client.Reader    // shows what is stored, to the operator
 	cached  client.WithWatch // shows the cache of the operator
 	writing client.WithWatch // for the writes of the operator and the edits
 	cache   *store.Tracker   // of cached
@@ -53,9 +54,10 @@ func (w *world) connect(
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
 	builder := *template
 	builder.WithStatusSubresource(withStatus...)
+	w.live = new(builder).WithObjectTracker(w.store.Live()).Build()
 	builder.WithReturnManagedFields() // ExtractDeployment and similar functions read them
 	w.cache = w.store.Cache()
-	w.live = new(builder).WithObjectTracker(w.store.Live()).Build()
+	w.reader = new(builder).WithObjectTracker(w.store.Live()).Build()
 	w.cached = new(builder).WithObjectTracker(w.cache).Build()
 	w.writing = w.store.Writer(builder)
 }
