@@ -35,7 +35,9 @@ func (w *world) apply(edit client.Object, h *history.History) error {
 	if w.store.Get(kind, client.ObjectKeyFromObject(edited)) == nil {
 		h.Tell("a user creates %s", name)
 		edited.SetResourceVersion("")
-		return w.writing.Create(ctx, edited)
+		err := w.writing.Create(ctx, edited)
+		w.noteFinalizers(edited)
+		return err
 	}
 	if last == nil { // the operator has created the object
 		last = &unstructured.Unstructured{Object: map[string]any{}}

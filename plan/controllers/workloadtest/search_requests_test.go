@@ -2,14 +2,17 @@ package workloadtest_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest"
@@ -341,6 +344,61 @@ func TestSearchShowsManagedFieldsToChecksOnRequest(t *testing.T) {
 			s.Final = func(ctx context.Context, c client.Reader) error {
 				return want.run(&caller{ctx: ctx, reader: c, namespace: "default"})
 			}
+		})
+	}
+}
+
+// A finalizer in the scenario can stand for one that the operator has applied earlier.
+func TestSearchRemovesInitialFinalizer(t *testing.T) {
+	const finalizer = "metadata: {finalizers: [example.com/a]}"
+	isGone := steps{fails(apierrors.IsNotFound, reads(aWidget))}
+	for name, tt := range map[string]struct {
+		own       string // if set, the operator cleans up only while the resource has this finalizer
+		isEdit    bool   // an edit creates the resource
+		reconcile steps  // until the deletion
+		want      steps
+	}{
+		"the operator finds it":         {want: isGone},
+		"the operator applies it again": {reconcile: steps{applies(aWidget + finalizer)}, want: isGone},
+		"an edit has it":                {isEdit: true, want: isGone},
+		"the operator has another one, and always cleans up": { // an early deletion is no false alarm
+			reconcile: steps{applies(aWidget + "metadata: {finalizers: [example.com/b]}")},
+		},
+		"the operator has another one": {
+			own:       "example.com/b",
+			reconcile: steps{applies(aWidget + "metadata: {finalizers: [example.com/b]}")},
+			want:      steps{reads(aWidget), sees("metadata.finalizers", "[example.com/a]")},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			operator := ifExists(aWidget, func(c *caller) error {
+				if c.response.GetDeletionTimestamp() == nil {
+					return tt.reconcile.run(c)
+				}
+				if tt.own != "" && !slices.Contains(c.response.GetFinalizers(), tt.own) {
+					return nil
+				}
+				return applies(aWidget)(c)
+			})
+			scheme := schemeWithWidget()
+			workloadtest.Search(t, func(s *scenario) {
+				s.For, s.Client = &widget{}, fake.NewClientBuilder().WithScheme(scheme)
+				if initial := (oldWidget + finalizer).in("default"); tt.isEdit {
+					s.Edits = append(s.Edits, initial)
+				} else {
+					s.Client.WithObjects(initial)
+				}
+				const deleted = aWidget + "metadata: {deletionTimestamp: '2000-01-01T00:00:00Z'}"
+				s.Edits = append(s.Edits, deleted.in("default"))
+				s.Operator = func(c client.Client) reconcile.Reconciler {
+					return reconcile.Func(func(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
+						return reconcile.Result{}, operator(&caller{ctx: ctx, client: c, reader: s.APIReader, namespace: "default"})
+					})
+				}
+				s.Final = func(ctx context.Context, c client.Reader) error {
+					return tt.want.run(&caller{ctx: ctx, reader: c, namespace: "default"})
+				}
+			})
 		})
 	}
 }

@@ -119,6 +119,7 @@ func (r *run) build(t *testing.T) {
 		if c.Kind, err = apiutil.GVKForObject(c.Object, scheme); err != nil {
 			r.fail("the scheme of the Client does not know the kind to reconcile: %v", err)
 		}
+		r.world.reconciled = append(r.world.reconciled, c.Kind)
 	}
 	r.operator.Controllers = r.controllers
 	r.checks = checks{scenario: &r.Scenario, world: &r.world, phase: &r.phase, fail: r.fail}

@@ -11,6 +11,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -36,6 +37,8 @@ type world struct {
 	writing client.WithWatch // for the writes of the operator and the edits
 	cache   *store.Tracker   // of cached
 	random  *rand.Rand
+
+	reconciled []schema.GroupVersionKind
 
 	hasNews bool                     // the simulation has not seen the last write
 	step    time.Time                // when the cluster takes its next step; zero if it is at rest
@@ -96,9 +99,18 @@ func (w *world) populate(t testing.TB, images map[string]Behavior, initial []cli
 		if err := w.store.Create(obj); err != nil {
 			return fmt.Errorf("an API server would refuse %s: %w", w.nameInHistory(obj), err)
 		}
+		w.noteFinalizers(obj)
 	}
 	w.cluster.settle(0)
 	return nil
+}
+
+// noteFinalizers takes an object that the scenario has created. Tests often give a resource the
+// finalizer of the operator in advance.
+func (w *world) noteFinalizers(obj client.Object) {
+	if slices.Contains(w.reconciled, w.store.KindOf(obj)) {
+		w.store.AssumeApplied(obj)
+	}
 }
 
 // advance lets the cluster react to the last writes, and take the steps that are due by now. It

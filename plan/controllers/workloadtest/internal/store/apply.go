@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -82,6 +83,9 @@ func (t *Tracker) Apply(
 		return err
 	}
 	after := merged.(client.Object)
+	if before != nil && !t.ofStatus {
+		t.store.removeAssumed(before, after, config.GetFinalizers())
+	}
 	isFinalized := after.GetDeletionTimestamp() != nil && len(after.GetFinalizers()) == 0 && !hasContainers(after)
 	if isFinalized && !t.isDry {
 		t.store.Remove(after)
@@ -92,6 +96,24 @@ func (t *Tracker) Apply(
 		t.store.applied[request] = after.GetResourceVersion()
 	}
 	return err
+}
+
+// AssumeApplied says that the operator may have applied the finalizers of an object before the
+// scenario began. The name of its field manager is unknown, so each apply can remove them.
+func (s *Store) AssumeApplied(obj client.Object) {
+	s.assumed[obj.GetUID()] = slices.Clone(obj.GetFinalizers())
+}
+
+// removeAssumed removes the assumed finalizers of a terminating object that an apply omits.
+func (s *Store) removeAssumed(before, after client.Object, applied []string) {
+	assumed := s.assumed[before.GetUID()]
+	isOmitted := func(name string) bool { return slices.Contains(assumed, name) && !slices.Contains(applied, name) }
+	addsFinalizer := len(after.GetFinalizers()) > len(before.GetFinalizers()) // the operator has not seen a deletion
+	if before.GetDeletionTimestamp() != nil && !addsFinalizer {
+		after.SetFinalizers(slices.DeleteFunc(after.GetFinalizers(), isOmitted))
+	} else if len(applied) > 0 { // the operator has named its finalizers, so the others are not its own
+		s.assumed[before.GetUID()] = slices.DeleteFunc(slices.Clone(assumed), isOmitted)
+	}
 }
 
 // configuration returns the fields that the field manager is to own.

@@ -44,7 +44,8 @@ type Store struct {
 
 	contents map[client.Object]map[string]any // see Content
 	managers map[managed]*managedfields.FieldManager
-	applied  map[string]string // the resourceVersion after a configuration was applied
+	applied  map[string]string      // the resourceVersion after a configuration was applied
+	assumed  map[types.UID][]string // finalizers: see AssumeApplied
 }
 
 // Options connect a store to its run. All functions are required.
@@ -75,6 +76,7 @@ func New(scheme *runtime.Scheme, options Options) *Store {
 		managers: map[managed]*managedfields.FieldManager{},
 		contents: map[client.Object]map[string]any{},
 		applied:  map[string]string{},
+		assumed:  map[types.UID][]string{},
 	}
 }
 
