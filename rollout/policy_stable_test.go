@@ -6,6 +6,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/components"
@@ -106,5 +107,31 @@ func TestUnseenRolloutProperties(t *testing.T) {
 			s.image("v1", 15*minute)
 			s.has(fmt.Sprint("v1:", replicas))
 		}
+	}
+}
+
+// Known limitation: an adopted ReplicaSet with a revision as high as that of the canary looks like a
+// rollback to the canary. So the planner picks the stable revision again.
+func TestAdoptionDuringACanary(t *testing.T) {
+	for revision, want := range map[string]string{"2": "other:3 v2:1", "": "v1:3 v2:1"} {
+		s := begin(t, 3, 4, "{partition: 75%}")
+		s.image("v2", 5*minute)
+		s.has("v1:3 v2:1")
+
+		orphan := &appsv1.ReplicaSet{Spec: appsv1.ReplicaSetSpec{Replicas: new(int32(4)), Template: template("other")}}
+		orphan.Namespace, orphan.Name = "default", "other"
+		orphan.Spec.Selector = &metav1.LabelSelector{MatchLabels: orphan.Spec.Template.Labels}
+		if revision != "" {
+			orphan.Annotations = map[string]string{"deployment.kubernetes.io/revision": revision}
+		}
+		_, err := s.Create(orphan)
+		s.must(err)
+		s.Advance(minute)
+
+		orphan.Labels = orphan.Spec.Template.Labels // now the Deployment selects it
+		_, err = s.Update(orphan)
+		s.must(err)
+		s.Advance(5 * minute)
+		s.has(want)
 	}
 }
