@@ -77,9 +77,10 @@ func (c *Cluster) Settle() {
 // cluster becomes idle before that. The failure message shows what happened to the workload.
 // With the update strategy OnDelete, all pods have to be ready, but may have an old template.
 //
-// Earlier calls, such as SetPodReady or the deletion of a pod, take effect on the workload first. If
-// that needs a write that is refused, or a stop of more than a minute, RolledOut logs a warning and
-// goes on. It does not wait for other workloads to roll out, or for the controllers of the test.
+// Earlier calls, such as SetPodReady or the deletion of a pod, take effect on the workload first.
+// If that needs a write that is refused, or a stop of more than a minute, RolledOut logs a warning
+// and goes on. It does not wait for other workloads to roll out, or for the controllers of the
+// test.
 func (c *Cluster) RolledOut(workload client.Object) {
 	c.t.Helper()
 	ref := cluster.WorkloadRef(c.t, workload)
@@ -111,8 +112,8 @@ func (c *Cluster) RolledOut(workload client.Object) {
 	}
 }
 
-// readUpToDate reads the cluster. It reads again while the status says that a workload is rolled out,
-// but something is on its way that may change the status.
+// readUpToDate reads the cluster. It reads again while the status says that a workload is rolled
+// out, but something is on its way that may change the status.
 func (c *Cluster) readUpToDate(ref plan.Ref) cluster.View {
 	c.t.Helper()
 	start, timeout := time.Now(), slowestWrite

@@ -68,7 +68,8 @@ var podHealths = map[string]podHealth{
 	"healthy":                 {image: "web", behavior: workloadtest.Usual},
 }
 
-// expectVerdict checks that RolledOut, Why and the log of Settle all name the cause, or all are silent.
+// expectVerdict checks that RolledOut, Why and the log of Settle all name the cause, or all are
+// silent.
 func (h podHealth) expectVerdict(t *testing.T, workload client.Object, clusterFor func(testing.TB) cluster) {
 	t.Helper()
 	log := &logged{TB: t}
@@ -88,8 +89,8 @@ func (h podHealth) expectVerdict(t *testing.T, workload client.Object, clusterFo
 	}
 }
 
-// expectLine checks that the log has only one line with a text, or none if the text is empty. Then it
-// clears the log.
+// expectLine checks that the log has only one line with a text, or none if the text is empty. Then
+// it clears the log.
 func (l *logged) expectLine(text string) {
 	l.Helper()
 	wantLines := 1
@@ -115,7 +116,8 @@ func TestBrokenWorkloads(t *testing.T) {
 	}
 }
 
-// These workloads count as rolled out, because a correct test may expect that. The log has a warning.
+// These workloads count as rolled out, because a correct test may expect that. The log has a
+// warning.
 func TestUncheckedWorkloads(t *testing.T) {
 	badImage := func(cluster *workloadtest.FakeCluster, workload client.Object) {
 		cluster.Image("bad", workloadtest.CannotBePulled)

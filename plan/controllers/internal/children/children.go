@@ -40,8 +40,8 @@ const maxGenerateName = 58
 
 // NamedAfter returns the name of the workload after which an object may be named.
 //
-// Known limitation: the name of a ControllerRevision has only 223 characters of its workload's name,
-// and that of a ReplicaSet about 242.
+// Known limitation: the name of a ControllerRevision has only 223 characters of its workload's
+// name, and that of a ReplicaSet about 242.
 func NamedAfter(obj metav1.Object) string {
 	if pod, isPod := obj.(*corev1.Pod); isPod && len(pod.GenerateName) > maxGenerateName {
 		return strings.TrimSuffix(pod.GenerateName, "-")

@@ -12,8 +12,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
 
-// familyOf returns the objects that decide whether a workload stays rolled out: the workload with its
-// ReplicaSets, and their pods. A complete Job and a CronJob depend on none.
+// familyOf returns the objects that decide whether a workload stays rolled out: the workload with
+// its ReplicaSets, and their pods. A complete Job and a CronJob depend on none.
 func familyOf(view components.View, workload plan.Object) (owners []plan.Object, pods []*corev1.Pod) {
 	if kind := plan.KindOf(workload).Kind; kind == "Job" || kind == "CronJob" {
 		return nil, nil
@@ -27,8 +27,8 @@ func familyOf(view components.View, workload plan.Object) (owners []plan.Object,
 	return owners, pods
 }
 
-// PendingWrite describes a write that is due for a workload, its ReplicaSets or its pods. It is empty
-// if there is none. others is the plan of the kubelets and the other components.
+// PendingWrite describes a write that is due for a workload, its ReplicaSets or its pods. It is
+// empty if there is none. others is the plan of the kubelets and the other components.
 func PendingWrite(view View, workload plan.Object, others plan.Result, now time.Time) string {
 	owners, pods := familyOf(view, workload)
 	actions, family := slices.Clone(others.Actions), map[types.UID]bool{}
@@ -48,8 +48,8 @@ func PendingWrite(view View, workload plan.Object, others plan.Result, now time.
 	return ""
 }
 
-// PendingReplacement describes a pod or a container that is replaced when it has stopped. Until then,
-// it may count as ready. The result is empty if there is none.
+// PendingReplacement describes a pod or a container that is replaced when it has stopped. Until
+// then, it may count as ready. The result is empty if there is none.
 func PendingReplacement(view View, workload plan.Object, now time.Time) string {
 	_, pods := familyOf(view, workload)
 	for _, pod := range pods {

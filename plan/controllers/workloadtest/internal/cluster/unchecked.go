@@ -14,8 +14,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/components"
 )
 
-// LogUnchecked logs one line if a workload counts as rolled out, but may be broken. It does not fail,
-// because a correct test can expect each of these states.
+// LogUnchecked logs one line if a workload counts as rolled out, but may be broken. It does not
+// fail, because a correct test can expect each of these states.
 func LogUnchecked(t testing.TB, view components.View, ref plan.Ref, images map[string]components.Behavior) {
 	t.Helper()
 	workload := Find(view, ref)
