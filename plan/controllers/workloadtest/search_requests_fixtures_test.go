@@ -128,12 +128,33 @@ func reads(m manifest) step {
 	}
 }
 
-func creates(m manifest) step {
-	return func(c *caller) error { return c.client.Create(c.ctx, c.object(m)) }
+// readsCached ignores an object that the cache does not have yet.
+func readsCached(m manifest) step {
+	return func(c *caller) error {
+		obj := c.object(m)
+		return client.IgnoreNotFound(c.client.Get(c.ctx, client.ObjectKeyFromObject(obj), obj))
+	}
 }
 
-func updates(m manifest) step {
-	return func(c *caller) error { return c.client.Update(c.ctx, c.object(m)) }
+// lists takes the only object of a kind as the response.
+func lists(m manifest) step {
+	return func(c *caller) error {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(c.object(m).GroupVersionKind())
+		if err := c.reader.List(c.ctx, list, client.InNamespace(c.namespace)); err != nil {
+			return err
+		}
+		c.response = list.Items[0]
+		return nil
+	}
+}
+
+func creates(m manifest, opts ...client.CreateOption) step {
+	return func(c *caller) error { return c.client.Create(c.ctx, c.object(m), opts...) }
+}
+
+func updates(m manifest, opts ...client.UpdateOption) step {
+	return func(c *caller) error { return c.client.Update(c.ctx, c.object(m), opts...) }
 }
 
 func deletes(m manifest) step {
@@ -143,6 +164,9 @@ func deletes(m manifest) step {
 func patches(m manifest) step {
 	return func(c *caller) error { return c.client.Patch(c.ctx, c.object(m), client.Merge) }
 }
+
+// patchesWithResponse sends all of the last response as a merge patch.
+func patchesWithResponse(c *caller) error { return c.client.Patch(c.ctx, &c.response, client.Merge) }
 
 func patchesStatus(m manifest) step {
 	return func(c *caller) error { return c.client.Status().Patch(c.ctx, c.object(m), client.Merge) }
@@ -304,6 +328,16 @@ func sees(path, value string) step {
 		}
 		return nil
 	}
+}
+
+// seesNoOtherManager expects that others manage at most the status of the last response.
+func seesNoOtherManager(c *caller) error {
+	for _, entry := range c.response.GetManagedFields() {
+		if entry.Manager != string(fieldOwner) && entry.Subresource != "status" {
+			return fmt.Errorf("%s has changed the object", entry.Manager)
+		}
+	}
+	return nil
 }
 
 // The remaining functions are interceptors.

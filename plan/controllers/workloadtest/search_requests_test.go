@@ -62,6 +62,28 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{addsSecretLabel("a"), addsSecretLabel("b")},
 		want:      steps{reads(aSecret), sees("metadata.labels", "{a: set, b: set}")},
 	},
+	"no other manager after a create": {
+		reconcile: steps{
+			ifMissing(aSecret, creates(aSecret+"type: Opaque", fieldOwner)),
+			applies(aSecret + "metadata: {labels: {a: b}}"), seesNoOtherManager,
+			updates(aSecret+"type: Opaque, metadata: {labels: {a: b}}", fieldOwner), seesNoOtherManager,
+			reads(aSecret), seesNoOtherManager,
+			readsCached(aSecret), seesNoOtherManager,
+			lists(aSecret), seesNoOtherManager,
+		},
+	},
+	"no other manager after the cluster has written": {
+		reconcile: steps{applies(aService + "spec: {type: LoadBalancer, ports: [{port: 80, protocol: TCP}]}"), seesNoOtherManager},
+	},
+	"send the managed fields back in a patch": {
+		stored: []manifest{aSecret + "metadata: {labels: {a: b}}"},
+		reconcile: steps{
+			applies(aSecret + "metadata: {labels: {a: b}}"),
+			patchesWithResponse,
+			applies(aSecret),
+			sees("metadata.labels", "{a: b}"), // its first manager still owns the label
+		},
+	},
 	"apply with a resourceVersion": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{reads(aWidget), applies(newWidget + "metadata: {resourceVersion: '$version'}")},
@@ -343,6 +365,26 @@ func TestSearchShowsManagedFieldsToChecksOnRequest(t *testing.T) {
 			want := steps{reads(aSecret), sees("metadata.managedFields[0].manager", manager)}
 			s.Final = func(ctx context.Context, c client.Reader) error {
 				return want.run(&caller{ctx: ctx, reader: c, namespace: "default"})
+			}
+		})
+	}
+}
+
+// An operator sees who has updated an object only on request, as with a plain fake client.
+func TestSearchShowsUpdatesToOperatorOnRequest(t *testing.T) {
+	for isRequested, operation := range map[bool]string{false: "null", true: "Update"} {
+		workloadtest.Search(t, func(s *scenario) {
+			reconcile := steps{
+				applies(aSecret + "type: Opaque"),
+				patches(aSecret + "metadata: {labels: {a: b}}"),
+				sees("metadata.managedFields[0].operation", "Apply"),
+				sees("metadata.managedFields[1].operation", operation),
+			}
+			searchWith(s, func(ctx context.Context, c client.Client) error {
+				return reconcile.run(&caller{ctx: ctx, client: c, namespace: "default"})
+			})
+			if isRequested {
+				s.Client.WithReturnManagedFields()
 			}
 		})
 	}

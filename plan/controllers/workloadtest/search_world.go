@@ -52,6 +52,7 @@ func (w *world) connect(
 	ignored state.Ignored, options store.Options,
 ) {
 	options.Validate = w.validate
+	options.ShowsUpdates = store.ReturnsManagedFields(template)
 	w.store = store.New(scheme, options)
 	w.states = state.NewReader(w.store, ignored)
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
@@ -60,7 +61,7 @@ func (w *world) connect(
 	w.live = new(builder).WithObjectTracker(w.store.Live()).Build()
 	builder.WithReturnManagedFields() // ExtractDeployment and similar functions read them
 	w.cache = w.store.Cache()
-	w.reader = new(builder).WithObjectTracker(w.store.Live()).Build()
+	w.reader = new(builder).WithObjectTracker(w.store.Reader()).Build()
 	w.cached = new(builder).WithObjectTracker(w.cache).Build()
 	w.writing = w.store.Writer(builder)
 }

@@ -74,6 +74,7 @@ func (s server) begin(dryRun *[]string) (end func()) {
 func (s server) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	defer s.tracker.store.hideUpdates(obj)
 	return c.Get(ctx, key, obj, opts...)
 }
 
@@ -85,10 +86,16 @@ func (s server) getSubresource(
 	return c.SubResource(name).Get(ctx, obj, sub, opts...)
 }
 
+// clean removes from a response what the operator is not to see.
+func (s server) clean(obj client.Object) {
+	release(obj)
+	s.tracker.store.hideUpdates(obj)
+}
+
 // respond completes the response to a create or an update. A fake client gives the tracker only a
 // typed copy of an Unstructured.
 func (s server) respond(ctx context.Context, c client.Reader, obj client.Object, err error) error {
-	defer release(obj)
+	defer s.clean(obj)
 	if _, isUnstructured := obj.(*unstructured.Unstructured); err != nil || !isUnstructured {
 		return err
 	}
@@ -109,6 +116,7 @@ func (s server) update(ctx context.Context, c client.WithWatch, obj client.Objec
 	err := c.Update(ctx, obj, options)
 	if err == nil && s.tracker.isDry && s.tracker.response == nil { // the update would remove the object
 		obj.SetResourceVersion(version)
+		s.tracker.store.hideUpdates(obj)
 		return nil
 	}
 	return s.respond(ctx, c, obj, err)
@@ -149,7 +157,7 @@ func (s server) patchSubresource(
 	options := new(client.SubResourcePatchOptions).ApplyOptions(opts)
 	defer s.begin(&options.DryRun)()
 	obj = cmp.Or(options.SubResourceBody, obj)
-	defer release(obj)
+	defer s.clean(obj)
 	if patch.Type() == types.ApplyPatchType {
 		if patch, err = s.tracker.prepareApply(name, obj, patch); err != nil {
 			return err

@@ -54,6 +54,8 @@ type Options struct {
 	Version uint64
 	// NoDefaults stores each object as it was sent.
 	NoDefaults bool
+	// ShowsUpdates lets the operator see all managed fields, and not only those of applies.
+	ShowsUpdates bool
 	// Validate returns a workload, pod or claim as the simulated cluster would store it, or refuses
 	// it. before is nil for a new object.
 	Validate func(before, sent client.Object) (stored client.Object, err error)

@@ -23,8 +23,9 @@ import (
 
 // Tracker connects a fake client to a store.
 type Tracker struct {
-	store    *Store
-	isCached bool
+	store       *Store
+	isCached    bool
+	forOperator bool // see [Store.hideUpdates]
 
 	// These describe the request that is being served. A fake client does not pass them on.
 	isReversed bool // a list
@@ -40,11 +41,14 @@ type write struct {
 	response   client.Object              // the result, if it is not stored
 }
 
-// Live returns a tracker for everybody who reads what is stored.
+// Live returns a tracker that shows all that is stored.
 func (s *Store) Live() *Tracker { return &Tracker{store: s} }
 
+// Reader returns a tracker for the reads of the operator that bypass its cache.
+func (s *Store) Reader() *Tracker { return &Tracker{store: s, forOperator: true} }
+
 // Cache returns a tracker for the reads of the operator, which may be stale.
-func (s *Store) Cache() *Tracker { return &Tracker{store: s, isCached: true} }
+func (s *Store) Cache() *Tracker { return &Tracker{store: s, forOperator: true, isCached: true} }
 
 // ReverseLists says whether lists come in reverse order from now on.
 func (t *Tracker) ReverseLists(isReversed bool) { t.isReversed = isReversed }
@@ -86,6 +90,9 @@ func (t *Tracker) Get(
 	if t.isGraceful {
 		holdPod(obj)
 	}
+	if t.forOperator {
+		t.store.hideUpdates(obj)
+	}
 	return obj, nil
 }
 
@@ -100,9 +107,14 @@ func (t *Tracker) List(
 	defer t.store.mu.Unlock()
 	var items []runtime.Object // not copied: the fake client only encodes them
 	for _, obj := range sortObjects(t.store.shown(resource, t.isCached)) {
-		if namespace == "" || obj.GetNamespace() == namespace {
-			items = append(items, obj)
+		if namespace != "" && obj.GetNamespace() != namespace {
+			continue
 		}
+		if t.forOperator && len(obj.GetManagedFields()) > 0 {
+			obj = apicalls.Copy(obj)
+			t.store.hideUpdates(obj)
+		}
+		items = append(items, obj)
 	}
 	if t.isReversed {
 		slices.Reverse(items)
@@ -160,6 +172,7 @@ func (t *Tracker) update(resource schema.GroupVersionResource, after client.Obje
 		if err != nil {
 			return err
 		}
+		t.store.restoreUpdates(before, after)
 		if _, err := fields.Update(apicalls.Copy(before), after, manager); err != nil {
 			return err
 		}

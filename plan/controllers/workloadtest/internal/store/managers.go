@@ -1,0 +1,45 @@
+package store
+
+import (
+	"reflect"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+)
+
+// ReturnsManagedFields reports whether a builder has WithReturnManagedFields. A builder has no
+// getter, so this function reads a private field.
+func ReturnsManagedFields(builder *fake.ClientBuilder) bool {
+	field := reflect.ValueOf(builder).Elem().FieldByName("returnManagedFields")
+	return field.Kind() == reflect.Bool && field.Bool()
+}
+
+// hideUpdates leaves only the managed fields of applies, which are all that ExtractDeployment and
+// similar functions read. The other entries differ from those of an API server: they lack the field
+// owner of a create, and the subresource of a status. An operator would take them for the changes
+// of somebody else.
+func (s *Store) hideUpdates(obj client.Object) {
+	if entries := obj.GetManagedFields(); !s.options.ShowsUpdates && slices.ContainsFunc(entries, isUpdate) {
+		obj.SetManagedFields(slices.DeleteFunc(slices.Clone(entries), isUpdate))
+	}
+}
+
+// restoreUpdates adds the hidden entries again, if a patch has sent back the others.
+func (s *Store) restoreUpdates(before, after client.Object) {
+	sent := after.GetManagedFields()
+	if s.options.ShowsUpdates || !slices.ContainsFunc(sent, isApply) || slices.ContainsFunc(sent, isUpdate) {
+		return
+	}
+	hidden := slices.DeleteFunc(slices.Clone(before.GetManagedFields()), isApply)
+	after.SetManagedFields(slices.Concat(sent, hidden))
+}
+
+func isApply(entry metav1.ManagedFieldsEntry) bool {
+	return entry.Operation == metav1.ManagedFieldsOperationApply
+}
+
+func isUpdate(entry metav1.ManagedFieldsEntry) bool {
+	return entry.Operation == metav1.ManagedFieldsOperationUpdate
+}
