@@ -330,6 +330,13 @@ func sees(path, value string) step {
 	}
 }
 
+func seesUID(c *caller) error {
+	if c.response.GetUID() == "" {
+		return errors.New("the response has no UID")
+	}
+	return nil
+}
+
 // seesNoOtherManager expects that others manage at most the status of the last response.
 func seesNoOtherManager(c *caller) error {
 	for _, entry := range c.response.GetManagedFields() {

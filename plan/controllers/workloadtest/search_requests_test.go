@@ -228,6 +228,7 @@ var requestCases = map[string]requestCase{
 			dryRun(creates(webDeployment)),
 			sees("spec.revisionHistoryLimit", "10"),
 			sees("metadata.resourceVersion", "null"),
+			seesUID,
 		},
 		want: steps{fails(apierrors.IsNotFound, reads(aDeployment))},
 	},

@@ -126,13 +126,16 @@ func (t *Tracker) Create(_ schema.GroupVersionResource, obj runtime.Object, _ st
 	return t.save(nil, obj.(client.Object))
 }
 
+// dryUID is the UID of an object that a dry run creates. No stored object has it.
+const dryUID = "5ea2c400-0000-4000-9000-000000000000"
+
 // save creates or replaces an object, unless the write is a dry run.
 func (t *Tracker) save(before, after client.Object) (err error) {
 	switch {
 	case t.isDry && before == nil:
 		t.response, err = after, t.store.prepareCreation(after)
 		after.SetResourceVersion("")
-		after.SetUID("") // the next new object gets that UID
+		after.SetUID(dryUID) // or it would have the UID of the next new object
 	case t.isDry:
 		t.response = after
 		_, err = t.store.prepareUpdate(before, after)
