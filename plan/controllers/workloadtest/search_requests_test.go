@@ -171,6 +171,11 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{applies(aGadget + "spec: {selfSigned: {}}")},
 		want:      steps{reads(aGadget), sees("spec", "{selfSigned: {}}")},
 	},
+	"give up the only applied field of a struct": { // Known limitation: without "spec: {}", the image is lost.
+		stored:    []manifest{oldWidget},
+		reconcile: steps{ifMissing(aSecret, applies(aWidget+"spec: {size: 1}"), applies(aWidget+"spec: {}"), creates(aSecret))},
+		want:      steps{reads(aWidget), sees("spec.image", "old")},
+	},
 	"add an empty struct": {
 		stored:    []manifest{aGadget},
 		reconcile: steps{patches(aGadget + "spec: {selfSigned: {}}")},
