@@ -153,6 +153,8 @@ func creates(m manifest, opts ...client.CreateOption) step {
 	return func(c *caller) error { return c.client.Create(c.ctx, c.object(m), opts...) }
 }
 
+func createsResponse(c *caller) error { return c.client.Create(c.ctx, &c.response) }
+
 func updates(m manifest, opts ...client.UpdateOption) step {
 	return func(c *caller) error { return c.client.Update(c.ctx, c.object(m), opts...) }
 }
@@ -335,6 +337,17 @@ func seesUID(c *caller) error {
 		return errors.New("the response has no UID")
 	}
 	return nil
+}
+
+func differInUID(a, b manifest) step {
+	return func(c *caller) error {
+		err := reads(a)(c)
+		uid := c.response.GetUID()
+		if err = cmp.Or(err, reads(b)(c)); err == nil && c.response.GetUID() == uid {
+			return fmt.Errorf("both objects have the UID %s", uid)
+		}
+		return err
+	}
 }
 
 // seesNoOtherManager expects that others manage at most the status of the last response.

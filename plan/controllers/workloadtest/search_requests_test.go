@@ -237,6 +237,13 @@ var requestCases = map[string]requestCase{
 		},
 		want: steps{fails(apierrors.IsNotFound, reads(aDeployment))},
 	},
+	"create the responses to dry creates": {
+		reconcile: steps{
+			ifMissing(aSecret, dryRun(creates(aSecret)), createsResponse),
+			ifMissing(aWidget, dryRun(creates(oldWidget)), createsResponse),
+		},
+		want: steps{differInUID(aSecret, aWidget)},
+	},
 	"dry create of an existing object": {
 		stored:    []manifest{oldWidget},
 		reconcile: steps{fails(apierrors.IsAlreadyExists, dryRun(creates(newWidget)))},

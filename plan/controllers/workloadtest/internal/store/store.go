@@ -196,7 +196,7 @@ func (s *Store) prepareCreation(obj client.Object) error {
 	if s.Get(kind, client.ObjectKeyFromObject(obj)) != nil {
 		return apierrors.NewAlreadyExists(resourceOf(kind).GroupResource(), obj.GetName())
 	}
-	if obj.GetUID() == "" {
+	if uid := obj.GetUID(); uid == "" || uid == dryUID {
 		obj.SetUID(types.UID(fmt.Sprintf("5ea2c400-0000-4000-8000-%012d", s.version+1)))
 	}
 	if obj.GetCreationTimestamp().Time.IsZero() {
