@@ -385,6 +385,14 @@ func applyConcurrently(ctx context.Context, c client.WithWatch, obj runtime.Appl
 	return requests(&caller{ctx: ctx, client: c, reader: c, namespace: obj.(client.Object).GetNamespace()})
 }
 
+func applyAndCheckManagers(ctx context.Context, c client.WithWatch, obj runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
+	if err := c.Apply(ctx, obj, opts...); err != nil {
+		return err
+	}
+	checks := steps{reads(aService), seesNoOtherManager, lists(aService), seesNoOtherManager}
+	return checks.run(&caller{ctx: ctx, reader: c, namespace: obj.(client.Object).GetNamespace()})
+}
+
 func skipUpdate(context.Context, client.WithWatch, client.Object, ...client.UpdateOption) error {
 	return nil
 }

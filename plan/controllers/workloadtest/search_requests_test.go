@@ -75,6 +75,14 @@ var requestCases = map[string]requestCase{
 	"no other manager after the cluster has written": {
 		reconcile: steps{applies(aService + "spec: {type: LoadBalancer, ports: [{port: 80, protocol: TCP}]}"), seesNoOtherManager},
 	},
+	"a patch takes over the only applied field": {
+		reconcile: steps{ifMissing(aWidget,
+			applies(aSecret+"metadata: {labels: {a: b}}"),
+			patches(aSecret+"metadata: {labels: {a: c}}"),
+			changesNothing(reads(aSecret)),
+			creates(oldWidget),
+		)},
+	},
 	"send the managed fields back in a patch": {
 		stored: []manifest{aSecret + "metadata: {labels: {a: b}}"},
 		reconcile: steps{
@@ -306,6 +314,10 @@ var requestCases = map[string]requestCase{
 		interceptors: interceptor.Funcs{Apply: applyConcurrently},
 		reconcile:    steps{applies(aSecret)},
 		want:         steps{reads(aSecret), fails(apierrors.IsNotFound, reads(aWidget))},
+	},
+	"an interceptor sees no other manager": {
+		interceptors: interceptor.Funcs{Apply: applyAndCheckManagers},
+		reconcile:    steps{applies(aService + "spec: {type: LoadBalancer, ports: [{port: 80, protocol: TCP}]}")},
 	},
 	"an interceptor applies the status": {
 		interceptors: interceptor.Funcs{Apply: applyWithStatus},

@@ -21,9 +21,17 @@ func ReturnsManagedFields(builder *fake.ClientBuilder) bool {
 // owner of a create, and the subresource of a status. An operator would take them for the changes
 // of somebody else.
 func (s *Store) hideUpdates(obj client.Object) {
-	if entries := obj.GetManagedFields(); !s.options.ShowsUpdates && slices.ContainsFunc(entries, isUpdate) {
-		obj.SetManagedFields(slices.DeleteFunc(slices.Clone(entries), isUpdate))
+	entries := obj.GetManagedFields()
+	if s.options.ShowsUpdates || !slices.ContainsFunc(entries, isUpdate) {
+		return
 	}
+	var shown []metav1.ManagedFieldsEntry // nil without entries, as in an object that is read
+	for _, entry := range entries {
+		if !isUpdate(entry) {
+			shown = append(shown, entry)
+		}
+	}
+	obj.SetManagedFields(shown)
 }
 
 // restoreUpdates adds the hidden entries again, if a patch has sent back the others.

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -25,6 +26,7 @@ func (s *Store) Writer(builder fake.ClientBuilder) client.WithWatch {
 	srv := server{tracker: s.Live(), mu: &sync.Mutex{}}
 	corrected := interceptor.NewClient(builder.WithObjectTracker(srv.tracker).Build(), interceptor.Funcs{
 		Get:               srv.get,
+		List:              srv.list,
 		SubResourceGet:    srv.getSubresource,
 		Create:            srv.create,
 		Update:            srv.update,
@@ -76,6 +78,16 @@ func (s server) get(ctx context.Context, c client.WithWatch, key client.ObjectKe
 	defer s.mu.Unlock()
 	defer s.tracker.store.hideUpdates(obj)
 	return c.Get(ctx, key, obj, opts...)
+}
+
+func (s server) list(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+	if err := c.List(ctx, list, opts...); err != nil {
+		return err
+	}
+	return meta.EachListItem(list, func(item runtime.Object) error {
+		s.tracker.store.hideUpdates(item.(client.Object))
+		return nil
+	})
 }
 
 func (s server) getSubresource(
