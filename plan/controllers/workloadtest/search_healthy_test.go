@@ -3,6 +3,7 @@ package workloadtest_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -257,4 +258,18 @@ func TestSearchLetsStatusTell(t *testing.T) {
 	if report != "" || runs < 15 {
 		t.Errorf("%d runs: %s", runs, report)
 	}
+}
+
+// Known limitation: a container that is ready between its crashes keeps this rollout moving for ever.
+// The comment of Search advises this behavior instead.
+func TestSearchRestsIfImagesCrashBeforeTheyAreReady(t *testing.T) {
+	crashes := workloadtest.Behavior{NeverReady: true, Run: 1, ExitCodes: []int32{1}}
+	edited := manifest(strings.Replace(string(webDeployment), "image: web", "image: next", 1))
+	workloadtest.Search(t, func(s *scenario) {
+		searchWith(s, func(ctx context.Context, c client.Client) error {
+			return applies(aSecret)(&caller{ctx: ctx, client: c, namespace: "default"})
+		})
+		s.Images = map[string]workloadtest.Behavior{"web": crashes, "next": crashes}
+		s.Edits = []client.Object{webDeployment.in("default"), edited.in("default")}
+	})
 }
