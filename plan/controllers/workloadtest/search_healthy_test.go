@@ -260,7 +260,7 @@ func TestSearchLetsStatusTell(t *testing.T) {
 	}
 }
 
-// Known limitation: a container that is ready between its crashes keeps this rollout moving for ever.
+// Known limitation: a container that is ready between its crashes never lets this rollout rest.
 // The comment of Search advises this behavior instead.
 func TestSearchRestsIfImagesCrashBeforeTheyAreReady(t *testing.T) {
 	crashes := workloadtest.Behavior{NeverReady: true, Run: 1, ExitCodes: []int32{1}}
