@@ -55,6 +55,26 @@ func recordOf(rs *appsv1.ReplicaSet) (r record) {
 	return r
 }
 
+func needsStable(policy Policy) bool {
+	return policy.AbortOnDeadline || policy.Partition != intstr.IntOrString{}
+}
+
+// isStableOrphaned reports whether the record of an unfinished rollout names an orphan as stable, as
+// after a restore. That ReplicaSet must not count as deleted, or the canary would get all pods.
+func isStableOrphaned(d deployment, sets replicaSets, policy Policy) bool {
+	if !needsStable(policy) || len(sets.orphans) == 0 {
+		return false
+	}
+	history := sets.all()
+	if len(sets.active()) == 0 { // otherwise the orphans may be left over from another Deployment
+		history = slices.Concat(history, sets.orphans)
+	}
+	latest := slices.MaxFunc(history, oldestRevisionFirst)
+	stable := recordOf(latest).Stable
+	return stable != "" && !isRolledOut(d, sets, latest, policy) &&
+		slices.ContainsFunc(sets.orphans, func(rs *appsv1.ReplicaSet) bool { return rs.Name == stable })
+}
+
 // findStable returns the record of the current rollout, and the stable ReplicaSet. In a rollback to
 // the stable revision, that is the new ReplicaSet. The ReplicaSet is nil in these cases:
 //
@@ -64,8 +84,7 @@ func recordOf(rs *appsv1.ReplicaSet) (r record) {
 //   - A user has deleted the stable ReplicaSet, and no other can take its place. If the rollout was
 //     aborted, findStable still returns the record of the abort.
 func findStable(d deployment, sets replicaSets, policy Policy) (record, *appsv1.ReplicaSet) {
-	needsStable := policy.AbortOnDeadline || policy.Partition != intstr.IntOrString{}
-	if !needsStable || hasBegun(sets) && isRolledOut(d, sets, sets.new, policy) {
+	if !needsStable(policy) || hasBegun(sets) && isRolledOut(d, sets, sets.new, policy) {
 		return record{}, nil
 	}
 	stored, first := recordOf(sets.new), record{Revision: newRevision(sets)}

@@ -18,6 +18,8 @@ type target struct {
 	final sizes
 	// stable is the ReplicaSet to which a policy may return pods, so it is never deleted.
 	stable *appsv1.ReplicaSet
+	// awaitStable is true if the stable ReplicaSet has to be adopted first, even after a refusal.
+	awaitStable bool
 	// unsteady is how many ready pods do not replace stable pods yet.
 	unsteady int
 	// record becomes the annotation kubeplan.io/rollout of the new ReplicaSet.
@@ -39,6 +41,7 @@ func applyPolicy(d deployment, sets replicaSets, observed Observed, policy Polic
 	}
 	goal.finished = finishedWithRecord(d, sets, policy) // an earlier policy may have left a record
 	goal.record, goal.stable = findStable(d, sets, policy)
+	goal.awaitStable = isStableOrphaned(d, sets, policy)
 	isRollingOut := goal.stable != nil && goal.stable != sets.new
 	if isRollingOut {
 		goal.watchDeadline(d, sets, policy)

@@ -1,0 +1,86 @@
+package rollout_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/workloads"
+)
+
+// A canary is deleted with --cascade=orphan and created again, and a webhook refuses the adoption
+// of its stable ReplicaSet.
+func TestRefusedAdoptionOfTheStableReplicaSet(t *testing.T) {
+	const partition, once, always = "{partition: 75%}", 1, 0
+	for name, test := range map[string]struct {
+		image, policy string
+		refusals      int
+		pods, created string
+		warns         bool
+	}{
+		"once":                {image: "v2", policy: partition, refusals: once, pods: "v1:3 v2:1", warns: true},
+		"always":              {image: "v2", policy: partition, refusals: always, pods: "v1:3 v2:1", warns: true},
+		"with a new template": {image: "v3", policy: partition, refusals: once, pods: "v1:3 v3:1", created: "v3:1", warns: true},
+		"without the policy":  {image: "v2", refusals: always, pods: "v1:3 v2:4", created: "v2:3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := begin(t, 3, 4, partition)
+			stable := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0].Name
+			s.image("v2", 5*minute)
+			s.must(s.Delete(plan.RefTo(s.web()), metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
+			s.Advance(minute)
+			clear(s.created)
+
+			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: stable, Times: test.refusals, Answer: apiserver.OverQuota})
+			d := web(4)
+			d.UID, d.ResourceVersion, d.Spec.Template = "", "", template(test.image)
+			d.Annotations = map[string]string{workloads.PolicyAnnotation: test.policy}
+			_, err := s.Create(d)
+			s.must(err)
+			s.Advance(30 * minute)
+			s.has(test.pods)
+			s.expect("new pods", tell(s.created), test.created)
+			warns := slices.ContainsFunc(sim.List[*corev1.Event](s.Cluster, "default"), func(e *corev1.Event) bool {
+				return e.Reason == "FailedUpdate" && strings.HasSuffix(e.Message, "exceeded quota")
+			})
+			s.expect("a Warning names the refusal", fmt.Sprint(warns), fmt.Sprint(test.warns))
+		})
+	}
+}
+
+// A refused orphan does not stop a Deployment that has no use for it.
+func TestRefusedAdoptionOfANeedlessReplicaSet(t *testing.T) {
+	for name, records := range map[string]map[string]string{
+		"the rollout has finished": {"v1": `{"revision":1,"stable":"left1"}`},
+		"another canary left it":   {"left2": `{"revision":5,"stable":"left1"}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := begin(t, 3, 4, "{abortOnDeadline: true}")
+			own := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0]
+			own.Annotations["kubeplan.io/rollout"] = records["v1"]
+			_, err := s.Update(own)
+			s.must(err)
+			for name, revision := range map[string]string{"left1": "4", "left2": "5"} {
+				left := &appsv1.ReplicaSet{Spec: appsv1.ReplicaSetSpec{Replicas: new(int32), Template: template(name)}}
+				left.Namespace, left.Name, left.Labels = "default", name, left.Spec.Template.Labels
+				left.Annotations = map[string]string{prefix + "revision": revision, "kubeplan.io/rollout": records[name]}
+				left.Spec.Selector = &metav1.LabelSelector{MatchLabels: left.Labels}
+				s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: name, Answer: apiserver.OverQuota})
+				_, err = s.Create(left)
+				s.must(err)
+			}
+			s.scale(8, 30*minute)
+			s.has("v1:8")
+			s.image("v2", 30*minute)
+			s.has("v2:8")
+		})
+	}
+}
