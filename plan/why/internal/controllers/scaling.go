@@ -1,12 +1,15 @@
 package controllers
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/kube/events"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -17,57 +20,73 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 )
 
-// scaled is what the events of a Deployment say about a change of its replicas. Events that stand
-// for several changes say nothing. Before 1.32, Kubernetes wrote "to 5 from 2".
-var scaled = regexp.MustCompile(`^Scaled (?:up|down) replica set (\S+) (?:from (\d+) to (\d+)|to (\d+) from (\d+))`)
+// scaled reads an event of a Deployment. Before 1.32, Kubernetes wrote "to 5 from 2".
+var scaled = regexp.MustCompile(`^Scaled (up|down) replica set \S+ (?:from (\d+) to (\d+)|to (\d+) from (\d+))`)
 
-// manyTurns is how often a workload may grow and shrink back before two must be at odds.
-const manyTurns = 3
+// A fight has manyTurns or more. An event counts on for days, so a daily schedule has as many.
+const manyTurns, slowestTurn = 3, 2 * time.Hour
 
-// WhyReplicasFlap says that two change the replicas of a workload in turns, for example an
-// autoscaler and whoever applies a manifest from Git. If a rollout is undone again and again,
-// another ReplicaSet changes as often, or keeps its pods while this one gets its first and loses
-// it.
-func WhyReplicasFlap(cluster *subject.Cluster, workload plan.Object) *finding.Finding {
-	type change struct{ set, from, to string }
-	times, all := map[change]int32{}, int32(0)
-	for _, event := range cluster.Events(workload) {
-		match := scaled.FindStringSubmatch(event.Message)
-		if match != nil && cluster.Since(events.Time(event)) < events.Recently {
-			times[change{match[1], match[2] + match[5], match[3] + match[4]}] += subject.TimesSeen(event)
-			all += subject.TimesSeen(event)
-		}
-	}
-	turns, most := map[string]int32{}, change{}
-	for c, there := range times {
-		back := times[change{c.set, c.to, c.from}]
-		turns[c.set] += min(there, back) // each turn counts there and back
-		if back > 0 && (there > times[most] || there == times[most] && c.from < most.from) {
-			most = c
-		}
-	}
-	hasOthers := slices.ContainsFunc(objects.OfType[*appsv1.ReplicaSet](cluster.Below(workload)),
-		func(rs *appsv1.ReplicaSet) bool {
-			return rs.Name != most.set && objects.Replicas(rs) > 0
-		})
-	if of := turns[most.set]; of < 2*manyTurns || of <= 2*(all-of) ||
-		hasOthers && (most.from == "0" || most.to == "0") {
+// WhyReplicasFlap says that a client, such as a Git sync, keeps undoing what an autoscaler sets:
+// the Deployment keeps changing between a size that the autoscaler reports and one that it does not.
+func WhyReplicasFlap(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Finding {
+	hpa := cluster.Autoscaler(d)
+	if hpa == nil {
 		return nil
 	}
-	found := &finding.Finding{
-		Reason: reasons.ReplicasFlapping,
-		Cause: fmt.Sprintf("spec.replicas flaps between %s and %s. Two controllers are setting it",
-			most.to, most.from),
-		Detail: fmt.Sprintf("the workload was scaled up and down again %d times", turns[most.set]/2),
-		Fixes: fix.Look(workload.GetNamespace(), "get %s -o yaml --show-managed-fields",
-			plan.RefTo(workload)).
-			With("managedFields shows who sets spec.replicas. If an autoscaler sets it, remove replicas from the manifest"),
+	reported, all := reportedSizes(cluster, hpa)
+	fields := objects.Fields(hpa)
+	window, isSet, _ := unstructured.NestedInt64(fields, "spec", "behavior", "scaleDown", "stabilizationWindowSeconds")
+	for _, event := range cluster.Events(d) {
+		match := scaled.FindStringSubmatch(event.Message)
+		if match == nil || !keepsScaling(cluster, d, event) {
+			continue
+		}
+		from, to := match[2]+match[5], match[3]+match[4]
+		// A busy recorder keeps one event in 5 minutes, or 12 in an hour, and may drop all about one
+		// size. By default, an autoscaler waits that long before it scales down.
+		isProof := all < 12 || match[1] == "down" && (!isSet || window >= 300)
+		if reported[to] > 0 { // this is the autoscaler's turn. It proves a fight if it is undone right now
+			isProof = from == fmt.Sprint(objects.Replicas(d)) && slices.Contains(objects.Texts(fields, "status.desiredReplicas"), to)
+			from, to = to, from
+		}
+		// An autoscaler leaves 0 replicas alone, and KEDA relies on that.
+		if isProof && reported[from] >= manyTurns && reported[to] == 0 && to != "0" {
+			return &finding.Finding{
+				Reason: reasons.ReplicasFlapping,
+				Cause: fmt.Sprintf("spec.replicas flaps between %s and %s. Autoscaler %s sets %[1]s, and another client sets %[2]s",
+					from, to, hpa.GetName()),
+				Detail: fmt.Sprintf("the workload was scaled %s %d times, last %s",
+					match[1], subject.TimesSeen(event), cluster.Ago(events.Time(event))),
+				Fixes: fix.Look(d.Namespace, "get %s -o yaml --show-managed-fields", plan.RefTo(d)).
+					With("managedFields shows who set spec.replicas last. If that is a sync, remove replicas from the manifest"),
+			}
+		}
 	}
-	if hpa := cluster.Autoscaler(workload); hpa != nil {
-		found.Cause = fmt.Sprintf("spec.replicas flaps between %s and %s. Autoscaler %s and another controller are setting it",
-			most.to, most.from, hpa.GetName())
-		least := cmp.Or(objects.Texts(objects.Fields(hpa), "spec.minReplicas")...)
-		found.Detail += ". The autoscaler has minReplicas " + cmp.Or(least, "1")
+	return nil
+}
+
+// reportedSizes counts how often an autoscaler has set each size, and any size. It counts nothing if
+// an event is combined from others, since that may stand for any size.
+func reportedSizes(cluster *subject.Cluster, hpa plan.Object) (reported map[string]int32, all int32) {
+	reported = map[string]int32{}
+	for _, event := range cluster.Events(hpa) {
+		begin, _, _ := strings.Cut(event.Message, ";")
+		if size, isSize := strings.CutPrefix(begin, "New size: "); isSize {
+			reported[size] += subject.TimesSeen(event)
+			all += subject.TimesSeen(event)
+		} else if event.Reason == "SuccessfulRescale" {
+			return nil, 0
+		}
 	}
-	return found
+	return reported, all
+}
+
+// keepsScaling reports whether an event still repeats, and is no step of a rollout.
+func keepsScaling(cluster *subject.Cluster, d *appsv1.Deployment, event *corev1.Event) bool {
+	at, times := events.Time(event), subject.TimesSeen(event)
+	mayBeRollout := slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
+		return c.Type == appsv1.DeploymentProgressing && (c.Reason != "NewReplicaSetAvailable" || !at.After(c.LastUpdateTime.Time))
+	})
+	return times >= manyTurns && at.Sub(events.FirstTime(event))/time.Duration(times-1) < slowestTurn &&
+		cluster.Since(at) < events.Recently && !mayBeRollout
 }
