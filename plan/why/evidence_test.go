@@ -192,6 +192,10 @@ func evidenceCases() map[string]evidenceCase {
 			},
 			says: `^Stuck: .*password is wrong`,
 		},
+		"Knative has scaled to zero": {
+			objects: []string{resourceYAML(`{type: Ready, status: 'False', reason: NoTraffic, message: idle}`)},
+			says:    "idle", never: "Stuck",
+		},
 		"a success ends a Warning": {
 			objects: []string{
 				resourceYAML(""), eventYAML("Queue/web", "Warning BadLogin", "the password is wrong", 9, 30, 1),

@@ -113,7 +113,8 @@ func (c Condition) isOpposite() bool {
 }
 
 func (c Condition) isBad() bool {
-	return c.isOpposite() || failure.MatchString(c.Reason) && !strings.HasPrefix(c.Reason, "No")
+	isIdle := c.Reason == "NoTraffic" // Knative has scaled to zero
+	return c.isOpposite() && !isIdle || failure.MatchString(c.Reason) && !strings.HasPrefix(c.Reason, "No")
 }
 
 // failure finds the names of conditions and reasons that report a failure, whatever the kind is.
