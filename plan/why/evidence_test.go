@@ -226,6 +226,21 @@ func evidenceCases() map[string]evidenceCase {
 			says:    `^On its way`,
 		},
 		"a person has deleted a few pods": {objects: []string{one, starting, created(5, 50, 0.1)}, says: `^On its way`},
+		"a drain has taken all pods at once": {
+			objects: []string{three, starting, created(6, 4, 0.1),
+				podYAML("web-bbbbb", "n1", 0.1, "phase: Pending"), podYAML("web-ccccc", "n1", 0.1, "phase: Pending")},
+			says: `^On its way`, never: "replaced",
+		},
+		"the pods are taken one after another": {
+			objects: []string{three, starting, created(6, 4, 0.1),
+				podYAML("web-bbbbb", "n1", 0.8, "phase: Pending"), podYAML("web-ccccc", "n1", 1.5, "phase: Pending")},
+			says: `^Stuck: .*3 pods were replaced`,
+		},
+		"all pods are taken again and again": {
+			objects: []string{three, starting, created(9, 4, 0.1),
+				podYAML("web-bbbbb", "n1", 0.1, "phase: Pending"), podYAML("web-ccccc", "n1", 0.1, "phase: Pending")},
+			says: `^Stuck: 6 pods were replaced`,
+		},
 		"a Warning joins a bare symptom": {
 			objects: []string{one, crashes, eventYAML("Pod/web-aaaaa", "Warning PolicyViolation", "exec is blocked", 70, 30, 1)},
 			says:    `^Stuck: .*code 1.*exec is blocked`,
