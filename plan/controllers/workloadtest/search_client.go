@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/operator"
+	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/store"
 )
 
 // newClient returns the client of the operator until its next crash. It reads from the cache, and
@@ -99,6 +100,7 @@ func (q requests) get(
 
 func (q requests) list(ctx context.Context, _ client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 	defer q.enter()()
+	defer store.KeepKind(list)()
 	kind := q.noteRead(list)
 	if err := q.run.world.cached.List(ctx, list, opts...); err != nil {
 		return err

@@ -245,6 +245,36 @@ func readsScale(c *caller) error {
 	return err
 }
 
+// keepsKinds expects that a typed object has the kind with which it was sent, except after a create.
+func keepsKinds(c *caller) error {
+	d, secret := &appsv1.Deployment{}, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
+	empty := client.RawPatch(types.MergePatchType, []byte("{}"))
+	for _, want := range []metav1.TypeMeta{{}, {APIVersion: "apps/v1", Kind: "Deployment"}} {
+		for i, request := range []func() error{
+			func() error { return c.client.Update(c.ctx, d) },
+			func() error { return c.client.Patch(c.ctx, d, empty) },
+			func() error { return c.client.Status().Update(c.ctx, d) },
+			func() error { return c.client.Status().Patch(c.ctx, d, empty) },
+			func() error { return c.client.SubResource("scale").Get(c.ctx, d, &autoscalingv1.Scale{}) },
+		} {
+			utilruntime.Must(c.reader.Get(c.ctx, client.ObjectKeyFromObject(secret), d))
+			d.TypeMeta = want
+			if err := request(); err != nil {
+				return err
+			}
+			if d.TypeMeta != want {
+				panic(fmt.Sprintf("request %d: got %v, want %v", i, d.TypeMeta, want)) // an error would only cause a retry
+			}
+		}
+	}
+	secret.APIVersion, secret.Kind = "v1", "Secret"
+	err := c.client.Create(c.ctx, secret, client.DryRunAll)
+	if err == nil && secret.Kind != "" {
+		panic("a create keeps the kind")
+	}
+	return err
+}
+
 // concurrently runs each step in several goroutines.
 func concurrently(each ...step) step {
 	return func(c *caller) error {

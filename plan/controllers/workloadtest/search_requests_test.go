@@ -288,6 +288,12 @@ var requestCases = map[string]requestCase{
 		want:      steps{reads(aPod), sees("metadata.deletionTimestamp", "null")},
 	},
 
+	// The kind of a typed object
+	"the kind after each write": {
+		stored:    []manifest{webDeployment},
+		reconcile: steps{keepsKinds},
+	},
+
 	// Interceptors
 	"an interceptor applies a changed copy": {
 		stored:       []manifest{oldWidget},

@@ -95,7 +95,15 @@ func (s server) getSubresource(
 ) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	defer KeepKind(obj)()
 	return c.SubResource(name).Get(ctx, obj, sub, opts...)
+}
+
+// KeepKind returns a function that gives an object its present apiVersion and kind again. A fake
+// client clears them in each response. A real client does so only in a create and an uncached read.
+func KeepKind(obj runtime.Object) (restore func()) {
+	kind := obj.GetObjectKind().GroupVersionKind()
+	return func() { obj.GetObjectKind().SetGroupVersionKind(kind) }
 }
 
 // clean removes from a response what the operator is not to see.
@@ -123,6 +131,7 @@ func (s server) create(ctx context.Context, c client.WithWatch, obj client.Objec
 func (s server) update(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.UpdateOption) error {
 	options := new(client.UpdateOptions).ApplyOptions(opts)
 	defer s.begin(&options.DryRun)()
+	defer KeepKind(obj)()
 	holdPod(obj)
 	version := obj.GetResourceVersion()
 	err := c.Update(ctx, obj, options)
@@ -139,6 +148,7 @@ func (s server) updateSubresource(
 ) error {
 	options := new(client.SubResourceUpdateOptions).ApplyOptions(opts)
 	defer s.begin(&options.DryRun)()
+	defer KeepKind(obj)()
 	if name != "scale" || options.SubResourceBody == nil {
 		return s.respond(ctx, c, obj, c.SubResource(name).Update(ctx, obj, options))
 	}
@@ -168,6 +178,7 @@ func (s server) patchSubresource(
 ) (err error) {
 	options := new(client.SubResourcePatchOptions).ApplyOptions(opts)
 	defer s.begin(&options.DryRun)()
+	defer KeepKind(obj)()
 	obj = cmp.Or(options.SubResourceBody, obj)
 	defer s.clean(obj)
 	if patch.Type() == types.ApplyPatchType {
