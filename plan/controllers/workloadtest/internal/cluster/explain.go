@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -36,6 +37,27 @@ func WorkloadRef(t testing.TB, workload client.Object) plan.Ref {
 // all the time that it needs.
 const usualTime = 5 * time.Minute
 
+// explain names a cause without waiting for the usual time. But those minutes have not passed, so
+// they add to no age, and blame no component that has yet to act.
+func explain(objects []plan.Object, workload plan.Object, now time.Time) why.Answer {
+	answer := why.Explain(snapshot.New(now, objects...), RefOf(workload))
+	later := why.Explain(snapshot.New(now.Add(usualTime), objects...), RefOf(workload))
+	job, isJob := workload.(*batchv1.Job)
+	hasManager := isJob && job.Spec.ManagedBy != nil && *job.Spec.ManagedBy != batchv1.JobControllerName
+	scheduler := cmp.Or(workloads.Template(workload).Spec.SchedulerName, corev1.DefaultSchedulerName)
+	switch {
+	case strings.HasPrefix(answer.Summary, later.Summary): // the rest says that a pod may only be slow
+	case later.Reason == answer.Reason:
+		return answer
+	case later.Reason == "SchedulerUnavailable" && scheduler != corev1.DefaultSchedulerName,
+		later.Reason == "ControllerUnavailable" && hasManager: // these are not simulated
+		later.Summary += ". That includes 5m for which the test has not waited"
+	case slices.Contains([]why.Reason{"", "ControllerUnavailable", "SchedulerUnavailable", "PodTerminating"}, later.Reason):
+		return answer
+	}
+	return later
+}
+
 // IsRolledOut judges each update strategy as a rolling update. For the others, [workloads.Status]
 // says Done even if no pod runs. With OnDelete, old pods may stay, as they may below a partition.
 func IsRolledOut(workload plan.Object) bool {
@@ -69,7 +91,7 @@ func WhyNot(view components.View, history []sim.Write, ref plan.Ref, now time.Ti
 	for _, kind := range Typed {
 		objects = append(objects, view.List(kind.Kind, "")...)
 	}
-	answer := why.Explain(snapshot.New(now.Add(usualTime), objects...), ref)
+	answer := explain(objects, stored, now)
 	chain := answer.Chain
 	// After the failing pod, the chain may name the revision that worked. That one is not at fault.
 	last := len(chain) - 1
