@@ -75,11 +75,19 @@ func TestSearchDeadlines(t *testing.T) {
 	limitedPod.Spec.ActiveDeadlineSeconds = new(int64(300))
 	expiringJob := &batchv1.Job{ObjectMeta: named, Spec: batchv1.JobSpec{Template: jobTemplate()}}
 	expires(60)(expiringJob)
+	const restless = "the operator does not come to rest: it still changes something after 300 calls"
 	testCases(t, map[string]searchCase{
 		"a TTL of a minute":                {setUp: with(jobOnce(expires(60)), jobExists(false))},
 		"a TTL of an hour":                 {setUp: with(jobOnce(expires(3600)), jobExists(false))},
 		"a TTL of a day":                   {setUp: with(jobOnce(expires(86400)), jobExists(true))},
-		"the Job runs again after its TTL": {setUp: with(creates(expiringJob)), report: "does not come to rest"},
+		"the Job runs again after its TTL": {setUp: with(creates(expiringJob)), report: restless + "\nJob default/web has ttlSecondsAfterFinished"},
+		"an initial Job expires at once": {setUp: with(creates(&corev1.Secret{ObjectMeta: named}), jobExists(false), func(s *scenario) {
+			initial := expiringJob.DeepCopy()
+			expires(0)(initial)
+			s.Client.WithObjects(initial)
+		})},
+		"the Job is meant to run again": {setUp: with(creates(expiringJob), func(s *scenario) { s.Duration = 90 * time.Second })},
+		"the Job is known to run again": {setUp: with(creates(expiringJob), func(s *scenario) { s.Known = []string{restless} })},
 		"the deadline of a Job": {setUp: with(
 			jobOnce(func(job *batchv1.Job) { job.Spec.ActiveDeadlineSeconds = new(int64(1800)) }), hangs,
 			endsWith(&batchv1.Job{}, func(job *batchv1.Job, _ bool) bool { return job.Status.Failed == 1 }))},

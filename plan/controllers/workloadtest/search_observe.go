@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -25,6 +26,10 @@ func (r *run) observe(kind schema.GroupVersionKind, before, after client.Object)
 	}
 	if r.trace.current == nil {
 		r.trace.noteOtherWrite(kind)
+		if job, isJob := before.(*batchv1.Job); isJob && after == nil && job.Spec.TTLSecondsAfterFinished != nil &&
+			!cluster.BelongsToWorkload(job) && r.phase.expiries != nil { // an initial Job can expire before the first phase
+			r.phase.expiries[r.world.describe(job)]++
+		}
 	} else if !r.observeOperator(kind, before, after) {
 		return
 	}

@@ -2,6 +2,7 @@ package workloadtest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -42,6 +43,7 @@ type phase struct {
 
 	allCalls, changingCalls int
 	rollouts                map[string]int // by workload
+	expiries                map[string]int // by Job with a TTL: how often the cluster has removed it
 
 	ticks       []time.Time // when a call that only RequeueAfter has caused has changed something
 	activities  map[string]bool
@@ -53,7 +55,7 @@ func newPhase(edit int, duration time.Duration) phase {
 	now := time.Now()
 	p := phase{
 		edit: edit, began: now, lastChange: now, lastNovelty: now,
-		rollouts: map[string]int{}, activities: map[string]bool{},
+		rollouts: map[string]int{}, expiries: map[string]int{}, activities: map[string]bool{},
 	}
 	if duration > 0 {
 		p.ends = now.Add(duration)
@@ -130,9 +132,22 @@ func (p *phase) countCall(hasChanged, wasTimer bool) *problem {
 	}
 	if p.changingCalls > mostChanges || p.allCalls > mostCalls && !p.isTimed() {
 		cause := fmt.Sprintf("it still changes something after %d calls", mostChanges)
-		return &problem{title: title + cause, isRestless: true}
+		return &problem{title: title + cause, isRestless: true, advice: p.adviceOnTTL()}
 	}
 	return nil
+}
+
+// adviceOnTTL is empty unless the operator keeps creating a Job that has expired.
+func (p *phase) adviceOnTTL() string {
+	for _, job := range slices.Sorted(maps.Keys(p.expiries)) {
+		if count := p.expiries[job]; count >= leastTicks {
+			return fmt.Sprintf("\n%s has ttlSecondsAfterFinished. The cluster has removed it %d times in %s, and the operator "+
+				"creates it again. With a manager, that happens in the next Reconcile, at the latest after a restart. "+
+				"Record in the status that the Job has run, or remove the TTL. If the Job is meant to run again, set Duration.",
+				job, count, time.Since(p.began).Round(time.Second))
+		}
+	}
+	return ""
 }
 
 // schedule returns the period in which the operator repeats the same work by the clock, and how

@@ -37,7 +37,7 @@ func (s *search) reportReference(r *run) {
 			"or a field that gets its default from the CustomResourceDefinition. Set that field in the scenario."
 	case strings.Contains(r.problem.title, "no index with name"):
 		hint = "\nAdd the index of the manager to the Client, with WithIndex."
-	case r.problem.isRestless:
+	case r.problem.isRestless && r.problem.advice == "":
 		hint = "\nSearch calls the operator after each change, and ignores its predicates. " +
 			"If a field is meant to change in each call, add it to Ignore. " +
 			"If the operator works on a schedule, set Duration."

@@ -56,7 +56,8 @@ type run struct {
 type problem struct {
 	title       string
 	differences []state.Difference
-	isRestless  bool // the operator never stops writing
+	isRestless  bool   // the operator never stops writing
+	advice      string // in a line of its own, which Known does not match
 }
 
 func (p *problem) String() string {
@@ -64,7 +65,7 @@ func (p *problem) String() string {
 	for _, d := range p.differences {
 		text += "\n  " + d.String()
 	}
-	return text
+	return text + p.advice
 }
 
 func newRun(s *search, f fault, output io.Writer) *run {
