@@ -41,7 +41,7 @@ func (c *Cluster) logUnchecked(view cluster.View, ref plan.Ref) {
 func (c *Cluster) why(view cluster.View, ref plan.Ref) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return cluster.WhyNot(view, c.history, ref, time.Now())
+	return cluster.WhyNot(view, c.history, ref, c.kubelets.Images, time.Now())
 }
 
 const (
@@ -69,7 +69,10 @@ func (c *Cluster) Settle() {
 				"and the next action is still: %s", limit, next)
 		}
 	}
-	cluster.LogWaits(c.t, c.read(cluster.Simulated), time.Now())
+	c.mu.Lock()
+	images := maps.Clone(c.kubelets.Images)
+	c.mu.Unlock()
+	cluster.LogWaits(c.t, c.read(cluster.Simulated), images, time.Now())
 	c.report()
 }
 

@@ -116,6 +116,28 @@ func TestBrokenWorkloads(t *testing.T) {
 	}
 }
 
+// A test can use these behaviors to keep a Job running. Or it has overlooked that they do.
+func TestEndlessContainers(t *testing.T) {
+	const job, init = "a Job never ends", "an init container of image migrate never ends"
+	for _, tt := range []struct {
+		strategy string
+		podHealth
+	}{
+		{"Job", podHealth{"web", workloadtest.NeverReady, job}},
+		{"Job", podHealth{"web", workloadtest.ReadyAfter(time.Second), job}},
+		{"Job", podHealth{"web", workloadtest.Behavior{NeverReady: true, Ends: true}, ""}},
+		{"Job", podHealth{"web", workloadtest.Behavior{Ready: time.Second, Ends: true}, ""}},
+		{"Job", podHealth{"migrate", workloadtest.ReadyAfter(time.Second), ""}},
+		{"Job", podHealth{"migrate", workloadtest.NeverReady, init}},
+		{"Deployment Recreate", podHealth{"migrate", workloadtest.Behavior{NeverReady: true, Ends: true}, init}},
+	} {
+		workload := allStrategies()[tt.strategy]
+		fakeCluster := workloadtest.Fake(t, fake.NewClientBuilder().WithObjects(workload).Build())
+		fakeCluster.Image(tt.image, tt.behavior)
+		tt.expectVerdict(t, workload, func(t testing.TB) cluster { return fakeCluster.For(t) })
+	}
+}
+
 // These workloads count as rolled out, because a correct test may expect that. The log has a
 // warning.
 func TestUncheckedWorkloads(t *testing.T) {

@@ -27,7 +27,7 @@ func (s *search) noteLeftOut(left []fault, all int) {
 
 // noteWaits says which workloads are not rolled out at the end. A pod that never starts hides bugs.
 func (s *search) noteWaits(r *run) {
-	s.Notes = append(s.Notes, cluster.Waits(r.world.cluster.state(), r.world.cluster.Now())...)
+	s.Notes = append(s.Notes, cluster.Waits(r.world.cluster.state(), r.world.cluster.images, r.world.cluster.Now())...)
 }
 
 // noteFieldSelectors says which bounds count more pods than the user has selected.

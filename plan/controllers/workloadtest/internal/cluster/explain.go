@@ -79,7 +79,7 @@ func IsRolledOut(workload plan.Object) bool {
 }
 
 // WhyNot says what keeps a workload from where it should be. It is empty if nothing does.
-func WhyNot(view components.View, history []sim.Write, ref plan.Ref, now time.Time) string {
+func WhyNot(view components.View, history []sim.Write, ref plan.Ref, images map[string]components.Behavior, now time.Time) string {
 	stored := Find(view, ref)
 	if stored == nil {
 		return whyGone(history, ref)
@@ -92,6 +92,7 @@ func WhyNot(view components.View, history []sim.Write, ref plan.Ref, now time.Ti
 		objects = append(objects, view.List(kind.Kind, "")...)
 	}
 	answer := explain(objects, stored, now)
+	answer.Summary += whyEndless(stored, answer.Reason, images)
 	chain := answer.Chain
 	// After the failing pod, the chain may name the revision that worked. That one is not at fault.
 	last := len(chain) - 1
@@ -108,6 +109,23 @@ func WhyNot(view components.View, history []sim.Write, ref plan.Ref, now time.Ti
 		cause = answer.Summary
 	}
 	return fmt.Sprintf("%s (%s)%s", cause, chain[len(chain)-1].Object, answer.Summary[len(cause):])
+}
+
+// whyEndless returns more sentences if a container is meant to end, and its Behavior prevents that.
+func whyEndless(workload plan.Object, reason why.Reason, images map[string]components.Behavior) string {
+	for _, c := range workloads.Template(workload).Spec.InitContainers {
+		if b := behaviorOf(c, images); reason == "InitContainerRunning" && b.NeverReady && b.Run == 0 && !isSidecar(c) {
+			return ". With NeverReady, an init container of image " + c.Image + " never ends. To let it end, give it another image"
+		}
+	}
+	if job, isJob := workload.(*batchv1.Job); isJob && job.Status.Active > 0 {
+		for _, c := range job.Spec.Template.Spec.Containers {
+			if b := behaviorOf(c, images); !b.Ends && b.Run == 0 && !b.Missing && b.Waiting == nil {
+				return ". With the Behavior of image " + c.Image + ", a Job never ends. To let it end, use a Behavior with Ends: true"
+			}
+		}
+	}
+	return ""
 }
 
 // RefusedPods returns the last answer of the API server to a new pod of a workload, if it has
@@ -159,10 +177,10 @@ func whyGone(history []sim.Write, ref plan.Ref) string {
 
 // Waits has a line for each workload that is not rolled out, or seems broken. It skips workloads
 // that belong to another workload.
-func Waits(view components.View, now time.Time) (lines []string) {
+func Waits(view components.View, images map[string]components.Behavior, now time.Time) (lines []string) {
 	for _, kind := range workloads.All() {
 		for _, obj := range view.List(kind.Name, "") {
-			why := WhyNot(view, nil, RefOf(obj), now)
+			why := WhyNot(view, nil, RefOf(obj), images, now)
 			if why == "" && seemsBroken(view, obj) {
 				why = uncheckedInStatus(obj)
 			}
@@ -175,9 +193,9 @@ func Waits(view components.View, now time.Time) (lines []string) {
 }
 
 // LogWaits logs the lines of Waits.
-func LogWaits(t testing.TB, view components.View, now time.Time) {
+func LogWaits(t testing.TB, view components.View, images map[string]components.Behavior, now time.Time) {
 	t.Helper()
-	for _, line := range Waits(view, now) {
+	for _, line := range Waits(view, images, now) {
 		t.Logf("workloadtest: %s", line)
 	}
 }
