@@ -111,10 +111,10 @@ func (r *run) build(t *testing.T) {
 	ignored, err := state.ParseIgnored(r.Ignore)
 	r.must(err)
 	scheme, initial := store.Initial(*r.Client)
-	r.world.connect(scheme, r.Client, r.search.withStatus, ignored, store.Options{
+	r.must(r.world.connect(scheme, r.Client, r.search.withStatus, ignored, store.Options{
 		Version: cmp.Or(r.hooks.seed, 1000), NoDefaults: r.search.noDefaults,
 		Defaulted: r.trace.noteDefaults, Written: r.observe,
-	})
+	}))
 	r.APIReader = r.world.reader
 	for _, c := range r.controllers {
 		if c.Kind, err = apiutil.GVKForObject(c.Object, scheme); err != nil {

@@ -50,9 +50,9 @@ type world struct {
 func (w *world) connect(
 	scheme *runtime.Scheme, template *fake.ClientBuilder, withStatus []client.Object,
 	ignored state.Ignored, options store.Options,
-) {
+) (err error) {
 	options.Validate = w.validate
-	options.ShowsUpdates = store.ReturnsManagedFields(template)
+	options.ShowsUpdates = store.ReturnsManagedFields(*template)
 	w.store = store.New(scheme, options)
 	w.states = state.NewReader(w.store, ignored)
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
@@ -63,7 +63,8 @@ func (w *world) connect(
 	w.cache = w.store.Cache()
 	w.reader = new(builder).WithObjectTracker(w.store.Reader()).Build()
 	w.cached = new(builder).WithObjectTracker(w.cache).Build()
-	w.writing = w.store.Writer(builder)
+	w.writing, err = w.store.Writer(builder)
+	return err
 }
 
 // validate returns an object as the simulation would store it.

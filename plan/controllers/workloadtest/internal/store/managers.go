@@ -1,19 +1,22 @@
 package store
 
 import (
-	"reflect"
+	"context"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
 // ReturnsManagedFields reports whether a builder has WithReturnManagedFields. A builder has no
-// getter, so this function reads a private field.
-func ReturnsManagedFields(builder *fake.ClientBuilder) bool {
-	field := reflect.ValueOf(builder).Elem().FieldByName("returnManagedFields")
-	return field.Kind() == reflect.Bool && field.Bool()
+// getter, so this function lets its client read a pod that has managed fields.
+func ReturnsManagedFields(builder fake.ClientBuilder) bool {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "probe", ManagedFields: make([]metav1.ManagedFieldsEntry, 1)}}
+	c := builder.WithInterceptorFuncs(interceptor.Funcs{}).WithObjectTracker(&Tracker{write: write{response: pod}}).Build()
+	return c.Get(context.Background(), client.ObjectKeyFromObject(pod), pod) == nil && len(pod.ManagedFields) > 0
 }
 
 // hideUpdates leaves only the managed fields of applies, which are all that ExtractDeployment and

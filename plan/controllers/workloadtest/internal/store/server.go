@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"reflect"
 	"sync"
 
@@ -21,10 +22,11 @@ import (
 
 // Writer returns the client for the writes of the operator and of the user. A write passes the
 // interceptors of the builder, a [server], a fake client and a [Tracker], in this order.
-func (s *Store) Writer(builder fake.ClientBuilder) client.WithWatch {
-	interceptors := takeInterceptors(&builder)
+func (s *Store) Writer(builder fake.ClientBuilder) (client.WithWatch, error) {
+	interceptors, isTaken := takeInterceptors(&builder)
 	srv := server{tracker: s.Live(), mu: &sync.Mutex{}}
-	corrected := interceptor.NewClient(builder.WithObjectTracker(srv.tracker).Build(), interceptor.Funcs{
+	built := builder.WithObjectTracker(srv.tracker).Build()
+	corrected := interceptor.NewClient(built, interceptor.Funcs{
 		Get:               srv.get,
 		List:              srv.list,
 		SubResourceGet:    srv.getSubresource,
@@ -39,20 +41,24 @@ func (s *Store) Writer(builder fake.ClientBuilder) client.WithWatch {
 		SubResourcePatch:  srv.patchSubresource,
 		SubResourceApply:  srv.applySubresource,
 	})
-	return interceptor.NewClient(corrected, interceptors)
+	if hasInterceptors := reflect.TypeOf(built) == reflect.TypeOf(corrected); hasInterceptors && !isTaken {
+		return nil, errors.New("Search cannot read the interceptors of the Client with this version of controller-runtime: " +
+			"update kubeplan, or wrap the client of the operator with interceptor.NewClient instead")
+	}
+	return interceptor.NewClient(corrected, interceptors), nil
 }
 
 // takeInterceptors removes the interceptors from a builder, and returns them. An interceptor may
 // change, drop or add requests, so it has to come before the server. A builder has no getter, so
 // this function reads the private field of that type.
-func takeInterceptors(builder *fake.ClientBuilder) (taken interceptor.Funcs) {
+func takeInterceptors(builder *fake.ClientBuilder) (taken interceptor.Funcs, isTaken bool) {
 	for field, value := range reflect.ValueOf(builder).Elem().Fields() {
 		if field.Type == reflect.TypeFor[*interceptor.Funcs]() && !value.IsNil() {
-			taken = *(*interceptor.Funcs)(value.UnsafePointer())
+			taken, isTaken = *(*interceptor.Funcs)(value.UnsafePointer()), true
 			builder.WithInterceptorFuncs(interceptor.Funcs{})
 		}
 	}
-	return taken
+	return taken, isTaken
 }
 
 // server tells a tracker what a fake client does not pass on.

@@ -37,11 +37,12 @@ type Store struct {
 	scheme  *runtime.Scheme
 	kinds   map[schema.GroupVersionKind]schema.GroupVersionResource // of which there was an object
 
-	mu      sync.Mutex // for the fields below: goroutines of the operator may read at any time
+	mu      sync.Mutex // for the next three fields: goroutines of the operator may read at any time
 	version uint64
 	objects Snapshots
 	stale   Snapshots // the kinds of which the operator's cache shows an older state
 
+	// No read of the operator uses these fields, so mu does not guard them.
 	contents map[client.Object]map[string]any // see Content
 	managers map[managed]*managedfields.FieldManager
 	applied  map[string]string      // the resourceVersion after a configuration was applied
