@@ -130,9 +130,13 @@ func (c *Cluster) readUpToDate(ref plan.Ref) cluster.View {
 		if pending != "" {
 			timeout = limit // a container may use its grace period
 		} else {
-			all, _ := c.cached() // it takes long to read the other kinds
+			all, byUID := c.cached() // it takes long to read the other kinds
 			maps.Copy(all, view)
-			pending = cluster.PendingWrite(view, workload, c.plan(all, now), now)
+			others := c.plan(all, now)
+			others.Actions = slices.DeleteFunc(others.Actions, func(action plan.Action) bool {
+				return action.Target().UID == workload.GetUID() && c.hasNewOwner(workload, byUID) // it is never sent
+			})
+			pending = cluster.PendingWrite(view, workload, others, now)
 		}
 		if pending == "" {
 			return view
