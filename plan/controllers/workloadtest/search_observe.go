@@ -2,6 +2,8 @@ package workloadtest
 
 import (
 	"cmp"
+	"maps"
+	"reflect"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -40,7 +42,7 @@ func (r *run) observe(kind schema.GroupVersionKind, before, after client.Object)
 }
 
 // observeOperator notes a write of the operator. It reports whether the write has changed more than
-// times, messages and what is ignored: any other write triggers no reconcile.
+// times, messages and what is ignored, or moves a generation: any other write triggers no reconcile.
 func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client.Object) bool {
 	if r.ReadsOwnWrites {
 		r.world.store.Refresh(kind)
@@ -48,7 +50,7 @@ func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client
 	changes := r.world.states.ObserveOperator(kind, before, after)
 	if before != nil && after != nil {
 		if len(changes) == 0 {
-			return false
+			return r.phase.isFirstMove(after, r.moveOfGeneration(before, after))
 		}
 		if !equality.Semantic.DeepEqual(workloads.Template(before), workloads.Template(after)) {
 			r.phase.rollouts[r.world.describe(after)]++
@@ -60,6 +62,23 @@ func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client
 	r.trace.noteChange(r.trace.current, kind, changes)
 	r.phase.noteChange(r.trace.current)
 	return true
+}
+
+// moveOfGeneration says whether a write without a visible change has observed a generation, or has
+// raised it with an empty struct. Another controller may wait for that. Otherwise it is empty.
+func (r *run) moveOfGeneration(before, after client.Object) string {
+	old, next := maps.Clone(r.world.store.Content(before)), maps.Clone(r.world.store.Content(after))
+	oldStatus, _ := old["status"].(map[string]any)
+	status, _ := next["status"].(map[string]any)
+	delete(old, "metadata")
+	delete(next, "metadata")
+	switch {
+	case !reflect.DeepEqual(oldStatus["observedGeneration"], status["observedGeneration"]):
+		return "observed"
+	case before.GetGeneration() != after.GetGeneration() && reflect.DeepEqual(old, next):
+		return "raised"
+	}
+	return ""
 }
 
 // observePod notes what happens to a pod, for the history and the checks.

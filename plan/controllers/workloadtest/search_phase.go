@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/operator"
 )
 
@@ -45,6 +47,8 @@ type phase struct {
 	rollouts                map[string]int // by workload
 	expiries                map[string]int // by Job with a TTL: how often the cluster has removed it
 
+	moves map[string]bool // of generations, since the last change: see isFirstMove
+
 	ticks       []time.Time // when a call that only RequeueAfter has caused has changed something
 	activities  map[string]bool
 	lastNovelty time.Time // when the operator has last done something for the first time
@@ -55,7 +59,7 @@ func newPhase(edit int, duration time.Duration) phase {
 	now := time.Now()
 	p := phase{
 		edit: edit, began: now, lastChange: now, lastNovelty: now,
-		rollouts: map[string]int{}, expiries: map[string]int{}, activities: map[string]bool{},
+		rollouts: map[string]int{}, expiries: map[string]int{}, activities: map[string]bool{}, moves: map[string]bool{},
 	}
 	if duration > 0 {
 		p.ends = now.Add(duration)
@@ -106,6 +110,7 @@ func (p *phase) isTooLate() bool {
 // noteChange notes that a request of the operator has changed something.
 func (p *phase) noteChange(a *attempt) {
 	p.lastChange = time.Now()
+	clear(p.moves)
 	activity := a.action
 	for _, c := range a.changes {
 		activity += " " + c.AnyItem()
@@ -113,6 +118,15 @@ func (p *phase) noteChange(a *attempt) {
 	if !p.activities[activity] {
 		p.activities[activity], p.lastNovelty = true, time.Now()
 	}
+}
+
+// isFirstMove reports whether a generation moves in this way for the first time since the last
+// change. A time or an ignored field can raise it in each call, and that must not cause the next.
+func (p *phase) isFirstMove(obj client.Object, move string) bool {
+	key := string(obj.GetUID()) + " " + move
+	isFirst := move != "" && !p.moves[key]
+	p.moves[key] = true
+	return isFirst
 }
 
 // countCall returns a problem if the operator does not come to rest.
