@@ -40,9 +40,12 @@ func ExamplePlan() {
 		for _, action := range result.Actions {
 			switch action := action.(type) {
 			case plan.Create:
-				fmt.Println("create", action.Target().Kind)
-				if revision, ok := action.Object.(*appsv1.ControllerRevision); ok {
-					observed.Revisions = append(observed.Revisions, revision)
+				switch obj := action.Object.(type) {
+				case *appsv1.ControllerRevision:
+					fmt.Println("create a revision")
+					observed.Revisions = append(observed.Revisions, obj)
+				case *corev1.Pod:
+					fmt.Println("create a pod for", daemonset.NodeOf(obj))
 				}
 			case plan.UpdateStatus:
 				agent = action.After.(*appsv1.DaemonSet)
@@ -52,10 +55,10 @@ func ExamplePlan() {
 	}
 	fmt.Println("master:", daemonset.ShouldRun(agent, master).Message)
 	// Output:
-	// create ControllerRevision
+	// create a revision
 	// update the status: 2 nodes should run a pod
-	// create Pod
-	// create Pod
+	// create a pod for worker-1
+	// create a pod for worker-2
 	// master: the pod does not tolerate the taint node-role.kubernetes.io/control-plane:NoSchedule
 }
 

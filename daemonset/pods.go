@@ -20,6 +20,17 @@ func NewPod(ds *appsv1.DaemonSet, node string) *corev1.Pod {
 	return pod
 }
 
+// NodeOf returns the node that a pod runs on, or that it was made for. Otherwise it returns "".
+//
+// A new daemon pod has no spec.nodeName yet. Its required node affinity names one node, and a host
+// without a scheduler has to bind the pod to that node.
+func NodeOf(pod *corev1.Pod) string {
+	if pod == nil {
+		return ""
+	}
+	return nodematch.TargetNode(pod)
+}
+
 func newPod(ds daemonSet, name, node string) *corev1.Pod {
 	pod := pods.FromTemplate(&ds.Spec.Template, ds, name, ds.owner.Reference())
 	pod.Spec.Tolerations = nodematch.DaemonTolerations(&pod.Spec)

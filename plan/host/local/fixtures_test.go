@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/internal/objects"
-	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host/local"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -77,7 +77,7 @@ func (m *machine) stepPods() {
 		case pod.DeletionTimestamp != nil:
 			m.must(m.Store.Delete(m.now, plan.RefTo(pod), metav1.DeleteOptions{GracePeriodSeconds: new(int64)}))
 		case pod.Spec.NodeName == "":
-			m.must(m.Store.Bind(plan.RefTo(pod), plan.Ref{Kind: "Node", Name: cmp.Or(nodematch.TargetNode(pod), "one")}))
+			m.must(m.Store.Bind(plan.RefTo(pod), plan.Ref{Kind: "Node", Name: cmp.Or(daemonset.NodeOf(pod), "one")}))
 		case pod.Status.Phase == corev1.PodPending && pod.Spec.RestartPolicy == corev1.RestartPolicyNever:
 			m.setStatus(pod, corev1.PodSucceeded, corev1.ConditionFalse)
 		case pod.Status.Phase == corev1.PodPending:
