@@ -64,11 +64,11 @@ func recordedRevision(ds daemonSet, observed []*appsv1.ControllerRevision) *apps
 	if len(all) == 0 || ds.Status.ObservedGeneration < ds.Generation {
 		return nil
 	}
-	matching, err := all[len(all)-1:].Matching(&ds.Spec.Template)
-	if err != nil || len(matching) == 0 {
+	data, err := revisions.Data(&ds.Spec.Template)
+	if err != nil {
 		return nil
 	}
-	return matching[0]
+	return all[len(all)-1:].Matching(&ds.Spec.Template, data).Latest()
 }
 
 // currentSince returns when a revision got its number. A rollback renumbers an old revision.

@@ -31,19 +31,20 @@ const hashLabel = "controller.kubernetes.io/hash"
 // constructHistory finds the revisions. If the newest revision is equivalent to the template, it is
 // the update revision, and no pod is replaced.
 func constructHistory(set statefulSet, observed Observed) (revisionHistory, error) {
-	history := revisionHistory{Observed: revisions.Observe(observed.Revisions, set.owner)}
-	history.collisionCount = new(generic.Deref(set.Status.CollisionCount, 0))
-	newest := history.All[max(0, len(history.All)-1):]
-	matching, err := newest.Matching(&set.Spec.Template)
-	if err == nil && len(matching) == 0 {
-		matching, err = history.All.Matching(&set.Spec.Template)
-	}
+	data, err := revisions.Data(&set.Spec.Template)
 	if err != nil {
 		return revisionHistory{}, err
 	}
+	history := revisionHistory{Observed: revisions.Observe(observed.Revisions, set.owner)}
+	history.collisionCount = new(generic.Deref(set.Status.CollisionCount, 0))
+	newest := history.All[max(0, len(history.All)-1):]
+	matching := newest.Matching(&set.Spec.Template, data)
+	if len(matching) == 0 {
+		matching = history.All.Matching(&set.Spec.Template, data)
+	}
 	history.update = matching.Latest()
 	if history.update == nil {
-		err = history.prepareRevision(set, observed)
+		history.prepareRevision(set, data, observed)
 	}
 	history.current = history.All.Named(set.Status.CurrentRevision)
 	if history.current == nil {
@@ -52,18 +53,14 @@ func constructHistory(set statefulSet, observed Observed) (revisionHistory, erro
 	if history.current != history.update {
 		history.currentTemplate, _ = revisions.Template(history.current) // if it is damaged, pods are made from the update revision
 	}
-	return history, err
+	return history, nil
 }
 
 // prepareRevision builds the update revision for a template that is not in the history. That
 // revision may already exist, without its labels or with a former owner: see revisions.NameFor.
-func (history *revisionHistory) prepareRevision(set statefulSet, observed Observed) error {
-	data, err := revisions.Data(&set.Spec.Template)
-	if err != nil {
-		return err
-	}
+func (history *revisionHistory) prepareRevision(set statefulSet, data []byte, observed Observed) {
 	nameOf := func(count *int32) string { return revisions.Name(set.Name, revisions.Hash(data, count)) }
-	name, count, exists := revisions.NameFor(&set.Spec.Template, nameOf, observed.Revisions, observed.Undone, history.collisionCount)
+	name, count, exists := revisions.NameFor(&set.Spec.Template, data, nameOf, observed.Revisions, observed.Undone, history.collisionCount)
 	// If the name is taken, NameFor computes a new name with another hash. As in Kubernetes, the
 	// label still has the hash of the first name.
 	marked := labels.Merge(set.Spec.Template.Labels, labels.Set{hashLabel: revisions.Hash(data, history.collisionCount)})
@@ -75,7 +72,6 @@ func (history *revisionHistory) prepareRevision(set statefulSet, observed Observ
 	} else {
 		history.missing = revision
 	}
-	return nil
 }
 
 // recordRevision creates the update revision if it is missing. If it exists but is not the newest

@@ -44,11 +44,13 @@ func FreeName[T plan.Object](nameOf func(collisionCount *int32) string, observed
 // this name holds the template already. That revision has lost its labels, or it names a former
 // owner, so it is missing in the history. It is used all the same: a second revision would replace
 // all pods.
-func NameFor(template *corev1.PodTemplateSpec, nameOf func(collisionCount *int32) string, observed []*appsv1.ControllerRevision, undone []plan.Undone, collisionCount *int32) (name string, count *int32, exists bool) {
+func NameFor(
+	template *corev1.PodTemplateSpec, data []byte, nameOf func(collisionCount *int32) string,
+	observed []*appsv1.ControllerRevision, undone []plan.Undone, collisionCount *int32,
+) (name string, count *int32, exists bool) {
 	holdsTemplate := func(name string) bool {
 		named := generic.Filter(observed, func(r *appsv1.ControllerRevision) bool { return r.Name == name })
-		matching, err := History(named).Matching(template)
-		return err == nil && len(matching) > 0
+		return len(History(named).Matching(template, data)) > 0
 	}
 	name, count = firstFree(nameOf, collisionCount, func(name string) bool {
 		return isTaken(name, observed, undone) && !holdsTemplate(name)
