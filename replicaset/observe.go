@@ -7,17 +7,19 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubeplan/kubeplan/internal/planner/handwritten"
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
 	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// observedPods are the pods that matter to one ReplicaSet. Finished pods are excluded.
+// observedPods are the pods that matter to one ReplicaSet. Finished pods count nowhere.
 type observedPods struct {
 	active   []*corev1.Pod // controlled and selected
 	kept     []*corev1.Pod // the active pods that the policy Keep selects
 	orphans  []*corev1.Pod // to be adopted
 	released []*corev1.Pod // to be released
+	doubtful []*corev1.Pod // may lack a field, even if they have finished
 
 	fullyLabeled, ready, available, terminating int32
 
@@ -28,10 +30,14 @@ func observe(rs replicaSet, observed Observed) observedPods {
 	var found observedPods
 	templateLabels := labels.SelectorFromSet(rs.Spec.Template.Labels)
 	for _, pod := range observed.Pods {
+		relation := rs.owner.Classify(pod)
+		if handwritten.IsDoubtful(pod, relation) || rs.Spec.MinReadySeconds > 0 {
+			found.doubtful = append(found.doubtful, pod)
+		}
 		if pods.IsFinished(pod) {
 			continue
 		}
-		switch rs.owner.Classify(pod) {
+		switch relation {
 		case owners.Orphan:
 			found.orphans = append(found.orphans, pod)
 		case owners.ToRelease:
