@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
-	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -22,7 +21,7 @@ func calculateStatus(s state, countable []pod, now time.Time) batchv1.JobStatus 
 	}
 	ready, terminating := int32(0), int32(len(s.found.terminating))
 	for _, p := range s.found.active {
-		if pods.IsReady(p.Pod) {
+		if p.ready {
 			ready++
 		}
 	}
