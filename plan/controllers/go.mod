@@ -6,7 +6,7 @@ replace github.com/kubeplan/kubeplan => ../..
 
 require (
 	github.com/go-logr/logr v1.4.3
-	github.com/kubeplan/kubeplan v0.0.0-20261230045659-b9b698a7f63b
+	github.com/kubeplan/kubeplan v0.0.0-20270101202919-3ff1f2e3d154
 	github.com/prometheus/client_golang v1.23.2
 	k8s.io/api v0.36.0
 	k8s.io/apimachinery v0.36.0

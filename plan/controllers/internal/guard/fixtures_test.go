@@ -1,6 +1,7 @@
 package guard_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/kubeplan/kubeplan/daemonset"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/apicalls"
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/guard"
@@ -266,13 +268,7 @@ func (c *cluster) runKubelets() {
 
 // nodeOf returns the node for which a DaemonSet has made a pod. All other pods run on the first
 // node.
-func nodeOf(pod *corev1.Pod) string {
-	if pod.Spec.Affinity == nil {
-		return "node-0"
-	}
-	required := pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution
-	return required.NodeSelectorTerms[0].MatchFields[0].Values[0]
-}
+func nodeOf(pod *corev1.Pod) string { return cmp.Or(daemonset.NodeOf(pod), "node-0") }
 
 func (c *cluster) runKubelet(pod *corev1.Pod) {
 	switch {

@@ -1,7 +1,6 @@
 package steering
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -67,7 +66,7 @@ func hasCurrentSettings(ctx context.Context, live client.Reader, fleet daemonset
 	deleted, losesPod := deletedBy(next), map[string]bool{}
 	for _, pod := range fleet.Pods {
 		if deleted[pod.UID] {
-			losesPod[nodeOfDaemonPod(pod)] = true
+			losesPod[daemonset.NodeOf(pod)] = true
 		}
 	}
 	for _, cached := range fleet.Nodes {
@@ -83,19 +82,6 @@ func hasCurrentSettings(ctx context.Context, live client.Reader, fleet daemonset
 	cached, ds := fleet.DaemonSet, &appsv1.DaemonSet{}
 	err := live.Get(ctx, client.ObjectKeyFromObject(cached), ds)
 	return ds.UID == cached.UID && ds.Generation == cached.Generation && maps.Equal(ds.Annotations, cached.Annotations), err
-}
-
-// nodeOfDaemonPod returns the node of a pod. An unscheduled pod has it only in its affinity.
-func nodeOfDaemonPod(pod *corev1.Pod) string {
-	if affinity := pod.Spec.Affinity; pod.Spec.NodeName == "" && affinity != nil && affinity.NodeAffinity != nil {
-		required := cmp.Or(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{})
-		for _, term := range required.NodeSelectorTerms {
-			if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
-				return term.MatchFields[0].Values[0]
-			}
-		}
-	}
-	return pod.Spec.NodeName
 }
 
 func waitForCache(ds *appsv1.DaemonSet) plan.Result {

@@ -124,7 +124,7 @@ func updatesOfFleet(fleet daemonset.Fleet) []update {
 			return slices.ContainsFunc(fleet.Nodes, func(node *corev1.Node) bool { return node.Name == name })
 		},
 	}
-	return u.complete(&ds.Spec.Template.Spec, controlledBy(ds, fleet.Pods), nodeOfDaemonPod, fleet.BrokenAfter)
+	return u.complete(&ds.Spec.Template.Spec, controlledBy(ds, fleet.Pods), daemonset.NodeOf, fleet.BrokenAfter)
 }
 
 func controlledBy[T metav1.Object](owner metav1.Object, all []T) []T {
