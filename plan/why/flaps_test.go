@@ -30,12 +30,17 @@ func TestFlapsNeedProof(t *testing.T) {
     {type: Progressing, status: 'True', reason: %s, lastUpdateTime: 2026-09-14T%sZ}],`, reason, at)}
 	}
 	window := func(seconds int) edits {
-		return edits{"maxReplicas: 10", fmt.Sprintf("maxReplicas: 10\n    behavior: {scaleDown: {stabilizationWindowSeconds: %d}}", seconds)}
+		behavior := fmt.Sprintf("behavior: {scaleDown: {stabilizationWindowSeconds: %d}}", seconds)
+		return edits{"maxReplicas: 10", "maxReplicas: 10\n    " + behavior}
 	}
 	inRange := edits{"minReplicas: 5", "minReplicas: 1", rescale, "New size: 5; reason: cpu above target"}
 	agrees := edits{"desiredReplicas: 5", "desiredReplicas: 2"}
-	upward := edits{rescale, "New size: 1; reason: All metrics below target", "minReplicas: 5", "minReplicas: 1",
-		revert, "Scaled up replica set web-6d8f9c7b5d from 1 to 2", "Scaled up replica set web-6d8f9c7b5d from 2 to 5", "Scaled down replica set web-6d8f9c7b5d from 2 to 1"}
+	upward := edits{
+		rescale, "New size: 1; reason: All metrics below target",
+		"minReplicas: 5", "minReplicas: 1",
+		revert, "Scaled up replica set web-6d8f9c7b5d from 1 to 2",
+		"Scaled up replica set web-6d8f9c7b5d from 2 to 5", "Scaled down replica set web-6d8f9c7b5d from 2 to 1",
+	}
 
 	for _, test := range []struct {
 		name  string

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -20,73 +21,126 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 )
 
+const (
+	// manyTurns is how often a change must repeat.
+	manyTurns = 3
+	// slowestTurn is the longest average time between two turns. An event counts on for days, so
+	// even a daily schedule reaches manyTurns.
+	slowestTurn = 2 * time.Hour
+	// A busy event recorder keeps one event in throttledInterval, and drops the others. So it still
+	// keeps throttledEvents in the hour for which an event is stored.
+	throttledInterval = 5 * time.Minute
+	throttledEvents   = int32(time.Hour / throttledInterval)
+)
+
+// scaling is an event of a Deployment that has scaled a ReplicaSet.
+type scaling struct {
+	*corev1.Event
+	direction string // "up" or "down"
+	from, to  int64
+}
+
 // scaled reads an event of a Deployment. Before 1.32, Kubernetes wrote "to 5 from 2".
 var scaled = regexp.MustCompile(`^Scaled (up|down) replica set \S+ (?:from (\d+) to (\d+)|to (\d+) from (\d+))`)
 
-// A fight has manyTurns or more. An event counts on for days, so a daily schedule has as many.
-const manyTurns, slowestTurn = 3, 2 * time.Hour
+// repeatedScalings returns the changes of spec.replicas that still repeat.
+func repeatedScalings(cluster *subject.Cluster, d *appsv1.Deployment) (found []scaling) {
+	for _, event := range cluster.Events(d) {
+		match := scaled.FindStringSubmatch(event.Message)
+		if match == nil || !keepsRepeating(cluster, event) || mayBeRollout(d, event) {
+			continue
+		}
+		s := scaling{Event: event, direction: match[1]}
+		s.from, _ = strconv.ParseInt(match[2]+match[5], 10, 64)
+		s.to, _ = strconv.ParseInt(match[3]+match[4], 10, 64)
+		found = append(found, s)
+	}
+	return found
+}
 
-// WhyReplicasFlap says that a client, such as a Git sync, keeps undoing what an autoscaler sets:
-// the Deployment keeps changing between a size that the autoscaler reports and one that it does not.
+func keepsRepeating(cluster *subject.Cluster, event *corev1.Event) bool {
+	last, times := events.Time(event), subject.TimesSeen(event)
+	if times < manyTurns || cluster.Since(last) >= events.Recently {
+		return false
+	}
+	interval := last.Sub(events.FirstTime(event)) / time.Duration(times-1)
+	return interval < slowestTurn
+}
+
+// mayBeRollout reports whether no rollout has ended before an event. Rollouts and rollbacks also
+// scale ReplicaSets.
+func mayBeRollout(d *appsv1.Deployment, event *corev1.Event) bool {
+	return slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
+		hasEndedBefore := c.Reason == "NewReplicaSetAvailable" && events.Time(event).After(c.LastUpdateTime.Time)
+		return c.Type == appsv1.DeploymentProgressing && !hasEndedBefore
+	})
+}
+
+// WhyReplicasFlap says that a client, such as a Git sync, keeps undoing what an autoscaler sets.
+// The Deployment then alternates between a size that the autoscaler reports, and another size.
 func WhyReplicasFlap(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Finding {
 	hpa := cluster.Autoscaler(d)
 	if hpa == nil {
 		return nil
 	}
-	reported, all := reportedSizes(cluster, hpa)
-	fields := objects.Fields(hpa)
-	window, isSet, _ := unstructured.NestedInt64(fields, "spec", "behavior", "scaleDown", "stabilizationWindowSeconds")
-	for _, event := range cluster.Events(d) {
-		match := scaled.FindStringSubmatch(event.Message)
-		if match == nil || !keepsScaling(cluster, d, event) {
+	reported, total := reportedSizes(cluster, hpa)
+	for _, s := range repeatedScalings(cluster, d) {
+		ofAutoscaler, ofClient := s.from, s.to
+		// The autoscaler may have made this change itself, if its event can have been dropped.
+		isProof := total < throttledEvents || s.direction == "down" && scalesDownSlowly(hpa)
+		if isAutoscalersTurn := reported[s.to] > 0; isAutoscalersTurn {
+			ofAutoscaler, ofClient = s.to, s.from
+			isProof = isUndone(s, d, hpa)
+		}
+		hasTwoWriters := isProof && reported[ofAutoscaler] >= manyTurns && reported[ofClient] == 0
+		// An autoscaler leaves 0 replicas alone, and KEDA relies on that.
+		if !hasTwoWriters || ofClient == 0 {
 			continue
 		}
-		from, to := match[2]+match[5], match[3]+match[4]
-		// A busy recorder keeps one event in 5 minutes, or 12 in an hour, and may drop all about one
-		// size. By default, an autoscaler waits that long before it scales down.
-		isProof := all < 12 || match[1] == "down" && (!isSet || window >= 300)
-		if reported[to] > 0 { // this is the autoscaler's turn. It proves a fight if it is undone right now
-			isProof = from == fmt.Sprint(objects.Replicas(d)) && slices.Contains(objects.Texts(fields, "status.desiredReplicas"), to)
-			from, to = to, from
-		}
-		// An autoscaler leaves 0 replicas alone, and KEDA relies on that.
-		if isProof && reported[from] >= manyTurns && reported[to] == 0 && to != "0" {
-			return &finding.Finding{
-				Reason: reasons.ReplicasFlapping,
-				Cause: fmt.Sprintf("spec.replicas flaps between %s and %s. Autoscaler %s sets %[1]s, and another client sets %[2]s",
-					from, to, hpa.GetName()),
-				Detail: fmt.Sprintf("the workload was scaled %s %d times, last %s",
-					match[1], subject.TimesSeen(event), cluster.Ago(events.Time(event))),
-				Fixes: fix.Look(d.Namespace, "get %s -o yaml --show-managed-fields", plan.RefTo(d)).
-					With("managedFields shows who set spec.replicas last. If that is a sync, remove replicas from the manifest"),
-			}
+		return &finding.Finding{
+			Reason: reasons.ReplicasFlapping,
+			Cause: fmt.Sprintf("spec.replicas flaps between %d and %d. Autoscaler %s sets %[1]d, and another client sets %[2]d",
+				ofAutoscaler, ofClient, hpa.GetName()),
+			Detail: fmt.Sprintf("the workload was scaled %s %d times, last %s",
+				s.direction, subject.TimesSeen(s.Event), cluster.Ago(events.Time(s.Event))),
+			Fixes: showWriter(d),
 		}
 	}
 	return nil
 }
 
-// reportedSizes counts how often an autoscaler has set each size, and any size. It counts nothing if
-// an event is combined from others, since that may stand for any size.
-func reportedSizes(cluster *subject.Cluster, hpa plan.Object) (reported map[string]int32, all int32) {
-	reported = map[string]int32{}
+func showWriter(d *appsv1.Deployment) fix.Commands {
+	return fix.Look(d.Namespace, "get %s -o yaml --show-managed-fields", plan.RefTo(d)).
+		With("managedFields shows who set spec.replicas last. If that is a sync, remove replicas from the manifest")
+}
+
+// reportedSizes counts how often an autoscaler has set each size, and any size. It counts nothing
+// if an event is combined from others, since that event may stand for any size.
+func reportedSizes(cluster *subject.Cluster, hpa plan.Object) (reported map[int64]int32, total int32) {
+	reported = map[int64]int32{}
 	for _, event := range cluster.Events(hpa) {
 		begin, _, _ := strings.Cut(event.Message, ";")
-		if size, isSize := strings.CutPrefix(begin, "New size: "); isSize {
+		if number, isSize := strings.CutPrefix(begin, "New size: "); isSize {
+			size, _ := strconv.ParseInt(number, 10, 64)
 			reported[size] += subject.TimesSeen(event)
-			all += subject.TimesSeen(event)
+			total += subject.TimesSeen(event)
 		} else if event.Reason == "SuccessfulRescale" {
 			return nil, 0
 		}
 	}
-	return reported, all
+	return reported, total
 }
 
-// keepsScaling reports whether an event still repeats, and is no step of a rollout.
-func keepsScaling(cluster *subject.Cluster, d *appsv1.Deployment, event *corev1.Event) bool {
-	at, times := events.Time(event), subject.TimesSeen(event)
-	mayBeRollout := slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
-		return c.Type == appsv1.DeploymentProgressing && (c.Reason != "NewReplicaSetAvailable" || !at.After(c.LastUpdateTime.Time))
-	})
-	return times >= manyTurns && at.Sub(events.FirstTime(event))/time.Duration(times-1) < slowestTurn &&
-		cluster.Since(at) < events.Recently && !mayBeRollout
+// scalesDownSlowly reports whether an autoscaler waits so long before a scale-down that even a busy
+// recorder keeps the event. By default, it does.
+func scalesDownSlowly(hpa plan.Object) bool {
+	seconds, isSet, _ := unstructured.NestedInt64(objects.Fields(hpa), "spec", "behavior", "scaleDown", "stabilizationWindowSeconds")
+	return !isSet || seconds >= int64(throttledInterval.Seconds())
+}
+
+// isUndone reports whether a Deployment is back at its old size, although the autoscaler still
+// wants the new size.
+func isUndone(s scaling, d *appsv1.Deployment, hpa plan.Object) bool {
+	desired := objects.Texts(objects.Fields(hpa), "status.desiredReplicas")
+	return int64(objects.Replicas(d)) == s.from && slices.Contains(desired, fmt.Sprint(s.to))
 }

@@ -114,7 +114,8 @@ func (c Condition) isOpposite() bool {
 
 func (c Condition) isBad() bool {
 	isIdle := c.Reason == "NoTraffic" // Knative has scaled to zero
-	return c.isOpposite() && !isIdle || failure.MatchString(c.Reason) && !strings.HasPrefix(c.Reason, "No")
+	namesFailure := failure.MatchString(c.Reason) && !strings.HasPrefix(c.Reason, "No")
+	return c.isOpposite() && !isIdle || namesFailure
 }
 
 // failure finds the names of conditions and reasons that report a failure, whatever the kind is.
