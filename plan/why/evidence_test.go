@@ -192,6 +192,15 @@ func evidenceCases() map[string]evidenceCase {
 			},
 			says: `^Stuck: .*password is wrong`,
 		},
+		"replicas go up and down without an autoscaler": {
+			objects: slices.Concat(deploymentYAML(2, 60), upAndDown(2, 5, 3)),
+			says:    `^Done: .*, but spec.replicas has gone up and down between 2 and 5`, never: "controller|another client",
+		},
+		"replicas leave the range of an autoscaler without events": {
+			objects: slices.Concat(deploymentYAML(2, 60), upAndDown(2, 5, 3), []string{autoscalerYAML(5, 9, "")}),
+			says:    `^Done: .*, but spec.replicas has gone up and down`,
+		},
+		"replicas go up and down twice": {objects: slices.Concat(deploymentYAML(2, 60), upAndDown(2, 5, 2)), never: "but"},
 		"Knative has scaled to zero": {
 			objects: []string{resourceYAML(`{type: Ready, status: 'False', reason: NoTraffic, message: idle}`)},
 			says:    "idle", never: "Stuck",

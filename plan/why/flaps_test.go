@@ -46,14 +46,15 @@ func TestFlapsNeedProof(t *testing.T) {
 		name  string
 		edits []edits
 		flaps bool
+		sign  bool // nothing proves a fight, and no autoscaler explains the turns
 	}{
 		{name: "the value of Git is in the range", edits: []edits{inRange}, flaps: true},
 		{name: "the words of Kubernetes 1.31", edits: []edits{{"from 5 to 2", "to 2 from 5", "from 2 to 5", "to 5 from 2"}}, flaps: true},
 		{name: "the autoscaler climbs in steps", edits: []edits{alsoReports("New size: 4; reason: cpu above target")}, flaps: true},
 		{name: "the autoscaler scales down itself", edits: []edits{inRange, alsoReports("New size: 2; reason: All metrics below target")}},
 		{name: "a combined event", edits: []edits{inRange, alsoReports("(combined from similar events): New size: 7; reason: cpu above target")}},
-		{name: "the autoscaler of another workload", edits: []edits{{"kind: Deployment, name: web}", "kind: Deployment, name: api}"}}},
-		{name: "the autoscaler reports nothing", edits: []edits{{"name: web, uid: hpa-web, namespace", "name: api, uid: hpa-api, namespace"}}},
+		{name: "the autoscaler of another workload", edits: []edits{{"Deployment, name: web}", "Deployment, name: api}"}}, sign: true},
+		{name: "the autoscaler reports nothing", edits: []edits{{"name: web, uid: hpa-web, n", "name: api, uid: hpa-api, n"}}, sign: true},
 		{name: "KEDA scales to zero", edits: []edits{inRange, {"from 5 to 2", "from 5 to 0", "from 2 to 5", "from 0 to 5"}}},
 		{name: "KEDA has woken the workload again", edits: []edits{inRange, agrees, {"from 5 to 2", "from 5 to 0", "02:29:30Z", "02:29:00Z"}}},
 
@@ -87,8 +88,9 @@ func TestFlapsNeedProof(t *testing.T) {
 				t.Fatal(err)
 			}
 			answer := Explain(cluster, find(t, cluster, "deploy/web"))
-			if flaps := answer.Reason == reasons.ReplicasFlapping; flaps != test.flaps || flaps != (answer.State == Stuck) {
-				t.Errorf("want flaps to be %t:\n%s", test.flaps, answer)
+			hasReason, isStuck := answer.Reason == reasons.ReplicasFlapping, answer.State == Stuck
+			if isStuck != test.flaps || hasReason != (test.flaps || test.sign) {
+				t.Errorf("want flaps to be %t, and sign to be %t:\n%s", test.flaps, test.sign, answer)
 			}
 		})
 	}

@@ -10,9 +10,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/kube/events"
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/reasons"
 	"github.com/kubeplan/kubeplan/plan"
@@ -36,12 +38,13 @@ const (
 // scaling is an event of a Deployment that has scaled a ReplicaSet.
 type scaling struct {
 	*corev1.Event
-	direction string // "up" or "down"
-	from, to  int64
+	direction  string // "up" or "down"
+	replicaSet string
+	from, to   int64
 }
 
 // scaled reads an event of a Deployment. Before 1.32, Kubernetes wrote "to 5 from 2".
-var scaled = regexp.MustCompile(`^Scaled (up|down) replica set \S+ (?:from (\d+) to (\d+)|to (\d+) from (\d+))`)
+var scaled = regexp.MustCompile(`^Scaled (up|down) replica set (\S+) (?:from (\d+) to (\d+)|to (\d+) from (\d+))`)
 
 // repeatedScalings returns the changes of spec.replicas that still repeat.
 func repeatedScalings(cluster *subject.Cluster, d *appsv1.Deployment) (found []scaling) {
@@ -50,9 +53,9 @@ func repeatedScalings(cluster *subject.Cluster, d *appsv1.Deployment) (found []s
 		if match == nil || !keepsRepeating(cluster, event) || mayBeRollout(d, event) {
 			continue
 		}
-		s := scaling{Event: event, direction: match[1]}
-		s.from, _ = strconv.ParseInt(match[2]+match[5], 10, 64)
-		s.to, _ = strconv.ParseInt(match[3]+match[4], 10, 64)
+		s := scaling{Event: event, direction: match[1], replicaSet: match[2]}
+		s.from, _ = strconv.ParseInt(match[3]+match[6], 10, 64)
+		s.to, _ = strconv.ParseInt(match[4]+match[5], 10, 64)
 		found = append(found, s)
 	}
 	return found
@@ -107,6 +110,57 @@ func WhyReplicasFlap(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Fi
 		}
 	}
 	return nil
+}
+
+// ReplicasAlternate is the sign of a Deployment that keeps going up and down between two sizes. One
+// client can do that on purpose, so the sign says only what the events show.
+func ReplicasAlternate(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Finding {
+	all := repeatedScalings(cluster, d)
+	for _, up := range all {
+		at := slices.IndexFunc(all, func(s scaling) bool { return s.replicaSet == up.replicaSet && s.from == up.to && s.to == up.from })
+		wakesUp := up.from == 0
+		if up.direction != "up" || at < 0 || wakesUp {
+			continue
+		}
+		down := all[at]
+		mayCountRollbacks := overlapsRollout(cluster, d, up) && overlapsRollout(cluster, d, down)
+		if mayCountRollbacks || mayFollowLoad(cluster, d, up) {
+			continue
+		}
+		return &finding.Finding{
+			Reason: reasons.ReplicasFlapping,
+			Cause:  fmt.Sprintf("spec.replicas has gone up and down between %d and %d", up.from, up.to),
+			Detail: fmt.Sprintf("the workload was scaled up %d times and down %d times. The events do not show who has scaled it",
+				subject.TimesSeen(up.Event), subject.TimesSeen(down.Event)),
+			Fixes: showWriter(d),
+		}
+	}
+	return nil
+}
+
+// overlapsRollout reports whether another ReplicaSet was scaled since an event first occurred. The
+// count of the event may then include the steps of rollbacks.
+func overlapsRollout(cluster *subject.Cluster, d *appsv1.Deployment, s scaling) bool {
+	return slices.ContainsFunc(cluster.Events(d), func(other *corev1.Event) bool {
+		isOfOtherSet := other.Reason == s.Reason && !strings.Contains(other.Message, " "+s.replicaSet+" ")
+		return isOfOtherSet && !events.Time(other).Before(events.FirstTime(s.Event))
+	})
+}
+
+// mayFollowLoad reports whether an autoscaler alone may have set both sizes of a scale-up.
+func mayFollowLoad(cluster *subject.Cluster, d *appsv1.Deployment, up scaling) bool {
+	if hpa := cluster.Autoscaler(d); hpa != nil {
+		least, _, _ := unstructured.NestedInt64(objects.Fields(hpa), "spec", "minReplicas")
+		most, _, _ := unstructured.NestedInt64(objects.Fields(hpa), "spec", "maxReplicas")
+		return least <= up.from && up.to <= most
+	}
+	isKnative := func(owner metav1.OwnerReference) bool { return kinds.Group(owner.APIVersion) == "serving.knative.dev" }
+	// A dump often lacks the autoscalers, and their events do not name the workload.
+	isOfUnsavedAutoscaler := func(event *corev1.Event) bool {
+		return strings.HasPrefix(event.Message, fmt.Sprintf("New size: %d;", up.from)) && cluster.Get(events.About(event)) == nil
+	}
+	return slices.ContainsFunc(d.OwnerReferences, isKnative) ||
+		slices.ContainsFunc(objects.List[*corev1.Event](cluster, d.Namespace), isOfUnsavedAutoscaler)
 }
 
 func showWriter(d *appsv1.Deployment) fix.Commands {
