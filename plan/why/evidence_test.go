@@ -181,6 +181,10 @@ func evidenceCases() map[string]evidenceCase {
 			objects: []string{one, ready, preempted("web-bbbbb", 40), preempted("web-ccccc", 20), preempted("web-ddddd", 4)},
 			says:    `^Done: .*3 pods.*higher priority`,
 		},
+		"gone pods were evicted, but not by a kubelet": {
+			objects: append([]string{one, ready}, evictions("Evicted", "Node is rebalanced", 4, "web-bbbbb", "web-ccccc", "web-ddddd")...),
+			says:    `^Done: .*the pod was evicted: "Node is rebalanced"`, never: "node evicts|kubectl.* (edit|undo)",
+		},
 		"one preemption is no news": {objects: []string{one, ready, preempted("web-bbbbb", 4)}, never: "but"},
 		"the gone pod of another workload": {
 			objects: []string{one, ready, evicted("web-api-bbbbb", 4)}, never: "but",
