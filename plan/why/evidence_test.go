@@ -254,6 +254,11 @@ func evidenceCases() map[string]evidenceCase {
 				podYAML("web-bbbbb", "n1", 0.1, "phase: Pending"), podYAML("web-ccccc", "n1", 0.1, "phase: Pending")},
 			says: `^Stuck: 6 pods were replaced`,
 		},
+		"the first pod of a StatefulSet is taken again and again": {
+			objects: append(startingPods("StatefulSet", 5, "web-0"), ordinalCreated("web-0", 4, 0.2)),
+			says:    `^Stuck: 3 pods were replaced`,
+		},
+		"a daemon pod is taken again and again from its node": {objects: daemonOnNode(60), says: `^Stuck: 4 pods were replaced`},
 		"a Warning joins a bare symptom": {
 			objects: []string{one, crashes, eventYAML("Pod/web-aaaaa", "Warning PolicyViolation", "exec is blocked", 70, 30, 1)},
 			says:    `^Stuck: .*code 1.*exec is blocked`,

@@ -90,7 +90,8 @@ func ofKnative(deployment []string, conditions ...string) []string {
 
 // startingPods returns a workload whose pods were all created a moment ago.
 func startingPods(kind string, replicas int, names ...string) []string {
-	all := []string{workloadYAML(kind, replicas, "")}
+	counted := strings.NewReplacer(fmt.Sprintf("status: {replicas: %d", replicas), fmt.Sprintf("status: {replicas: %d", len(names)))
+	all := []string{counted.Replace(workloadYAML(kind, replicas, ""))}
 	for _, name := range names {
 		all = append(all, strings.Replace(podYAML(name, "n1", 0.2, "phase: Pending"), "ReplicaSet", kind, 1))
 	}
@@ -104,6 +105,20 @@ func evictions(reason, message string, ago float64, names ...string) (all []stri
 		all = append(all, strings.NewReplacer("source: {host: n1},", "", "uid: ", "uid: gone-").Replace(event))
 	}
 	return all
+}
+
+// ordinalCreated says how often the StatefulSet web has created a pod since 4 minutes ago.
+func ordinalCreated(name string, count int, last float64) string {
+	return repeatedEvent("StatefulSet/web", "Normal SuccessfulCreate", "Create Pod "+name+" in StatefulSet web successful", count, 4, last)
+}
+
+// daemonOnNode returns a DaemonSet that has created five pods. Only the newest is left, on a node
+// of some age.
+func daemonOnNode(nodeAge float64) []string {
+	return append(startingPods("DaemonSet", 1, "web-aaaaa"),
+		strings.Replace(nodeYAML("n1", "", ""), "metadata: {", fmt.Sprintf("metadata: {creationTimestamp: %q, ", minutesAgo(nodeAge)), 1),
+		repeatedEvent("DaemonSet/web", "Normal SuccessfulCreate", "Created pod: web-bbbbb", 4, 4, 2),
+		repeatedEvent("DaemonSet/web", "Normal SuccessfulCreate", "Created pod: web-aaaaa", 1, 0.2, 0.2))
 }
 
 // TestHealthyWorkloads has the automation of a production cluster. No row may be Stuck.
@@ -219,6 +234,33 @@ func TestHealthyWorkloads(t *testing.T) {
 			name:    "the Vertical Pod Autoscaler resizes all pods",
 			objects: []objects{moved, evictions("EvictedByVPA", "Pod was evicted by VPA Updater", 0.2, gone...)},
 			says:    onItsWay,
+		},
+		{
+			name: "a drain takes all pods of an ordered StatefulSet",
+			objects: []objects{startingPods("StatefulSet", 3, "web-0"), {
+				ordinalCreated("web-0", 2, 0.2), ordinalCreated("web-1", 1, 4), ordinalCreated("web-2", 1, 4),
+			}},
+			says: onItsWay,
+		},
+		{
+			name: "the node of an ordered StatefulSet is lost",
+			objects: []objects{
+				startingPods("StatefulSet", 4, "web-0"),
+				evictions("TaintManagerEviction", "Marking for deletion Pod", 2, "web-0", "web-1", "web-2", "web-3"),
+			},
+			says: onItsWay,
+		},
+		{
+			name:    "one new node replaces all nodes of a DaemonSet",
+			objects: []objects{daemonOnNode(0.3)},
+			says:    onItsWay,
+		},
+		{
+			name: "an autoscaler adds and removes nodes beside an old node",
+			objects: []objects{daemonOnNode(0.3), {
+				nodeYAML("n2", "", ""), strings.Replace(podYAML("web-zzzzz", "n2", 60, readyFor(59, "")), "ReplicaSet", "DaemonSet", 1),
+			}},
+			says: onItsWay,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
