@@ -415,6 +415,37 @@ func TestEvidence(t *testing.T) {
 	}
 }
 
+// TestShortenedLine: a line of a log that the summary shortens appears whole, and only once.
+func TestShortenedLine(t *testing.T) {
+	const (
+		complaint = "error: the check of the settings has failed, because cache.max_entries is too low for a node of this size, " +
+			"so raise it before you start the server again"
+		remark = "the server has read its settings, and stops because cache.max_entries is lower than a node of this size needs, " +
+			"so raise it before you start the server again"
+		withID = "error: tenant 0b0e7a52-59a1-4c3e-8f0e-2d6f1f3a9c44 does not exist"
+	)
+	one := workloadYAML("ReplicaSet", 1, "")
+	crashes, hangs := podYAML("web-aaaaa", "n1", 30, crashing(1, "")), podYAML("web-aaaaa", "n1", 30, neverReady(30))
+	withMessage := func(message string) string {
+		return strings.Replace(crashes, "exitCode: 1,", fmt.Sprintf("exitCode: 1, message: %q,", message), 1)
+	}
+	const service = `{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop},
+  spec: {selector: {app: web}, ports: [{port: 1}]}}`
+	for _, line := range []string{complaint, remark, withID} {
+		for name, c := range map[string]evidenceCase{
+			"the log of a crash":         {objects: []string{one, crashes}, log: line},
+			"the log of a running pod":   {objects: []string{one, hangs}, log: line},
+			"a termination message":      {objects: []string{one, withMessage(line)}},
+			"a long termination message": {objects: []string{one, withMessage(strings.Repeat("loading\n", 50) + line)}},
+			"the pod behind a Service":   {objects: []string{service, one, crashes}, log: line},
+		} {
+			if answer := answerOf(c.explain(t)).String(); strings.Count(answer, line) != 1 {
+				t.Errorf("%s: want %q once:\n%s", name, line, answer)
+			}
+		}
+	}
+}
+
 // TestLogOnlyAdds: with a log, an answer keeps its state and its cause, and quotes the log once.
 // With a harmless log, it keeps each of its sentences.
 func TestLogOnlyAdds(t *testing.T) {

@@ -59,7 +59,7 @@ func withSigns(found *finding.Finding, signs []*finding.Finding) *finding.Findin
 		case found.IsPlainDone():
 			found = found.But(sign)
 		case !found.Covers(sign):
-			found.Signs = append(found.Signs, finding.Step{Object: sign.Object, State: sign.Summary()})
+			found.Signs = append(found.Signs, finding.Step{Object: sign.Object, State: sign.WithWholeLine(sign.Summary())})
 			found.Rules = append(found.Rules, sign.Rules...)
 			found.Minor = found.Minor && sign.Minor
 		}

@@ -97,7 +97,7 @@ func request(cluster *subject.Cluster, wait plan.Wait, workload plan.Object) *fi
 			found.Cause, found.Facts = whyDelete(workload, pod)
 			if own := cluster.Examine(pod).Diagnose(); own != nil {
 				found.Add("%s", asOldPod(own))
-				found.Culprit = wait.Delete
+				found.Culprit, found.ShortenedLine = wait.Delete, own.ShortenedLine
 			}
 		} else if wait.Delete.Kind == "Job" && isCronJob {
 			found.Cause = fmt.Sprintf("delete Job %s so that the CronJob can start the run that is due",

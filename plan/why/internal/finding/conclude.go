@@ -64,6 +64,7 @@ func (f *Finding) Conclude(subject plan.Ref) *Finding {
 	case f.Transient:
 		f.Verdict = OnItsWay
 	}
+	f.Detail = f.WithWholeLine(f.Detail)
 	f.Steps = append(f.firstSteps(), f.Steps...)
 	if f.Reason != "" {
 		f.Culprit = cmp.Or(f.Culprit, f.Object, f.Subject)

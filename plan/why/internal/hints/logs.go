@@ -38,7 +38,7 @@ func AddLog(p subject.Pod, found *finding.Finding) {
 			ended.Message = log
 			again := kubelet.WhyCrashing(p, &ended, max(1, status.RestartCount))
 			found.Cause, found.Facts, found.Fixes = again.Cause, again.Facts, again.Fixes
-			found.QuotesLog = again.QuotesLog
+			found.QuotesLog, found.ShortenedLine = again.QuotesLog, again.ShortenedLine
 			if !again.IsSymptom() {
 				found.Reason = again.Reason
 			}
