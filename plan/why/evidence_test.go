@@ -129,7 +129,44 @@ func evidenceCases() map[string]evidenceCase {
 		`nodeSelector: {pool: blue}, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
     {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [n2]}]}]}}}`, 1)
 	const bluePool = `{apiVersion: v1, kind: Namespace, metadata: {name: shop, annotations: {openshift.io/node-selector: pool=blue}}}`
+	const (
+		ofOthers, ofPod = "didn't satisfy existing pods anti-affinity rules", "didn't match pod anti-affinity rules"
+		avoidsWeb       = `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+    [{topologyKey: host, labelSelector: {matchLabels: {app: web}}}]}}`
+	)
+	avoided := func(message, spec string) string {
+		status := fmt.Sprintf(`phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable,
+    message: "0/1 nodes are available: 1 node(s) %s.", lastTransitionTime: %q}]`, message, minutesAgo(30))
+		return strings.Replace(podYAML("web-bbbbb", "n1", 30, status), "nodeName: n1", spec, 1)
+	}
+	deleted := func(ago float64) string {
+		return eventYAML("ReplicaSet/web", "Normal SuccessfulDelete", "Deleted pod: web-aaaaa", 1, ago, ago)
+	}
+	host := nodeYAML("n1", "host: n1", "")
 	return map[string]evidenceCase{
+		"the pod with the anti-affinity was just deleted": {
+			objects: []string{one, avoided(ofOthers, "priority: 0"), deleted(2), host},
+			says:    "(?s)^On its way: .*was deleted since then", never: "Move those",
+		},
+		"the avoided pod was just deleted, and the nodes were not read": {
+			objects: []string{one, avoided(ofPod, avoidsWeb), deleted(2)},
+			says:    "(?s)^On its way: .*was deleted since then", never: "already there",
+		},
+		"the scheduler has had its time since the deletion": {
+			objects: []string{one, avoided(ofOthers, "priority: 0"), deleted(7), host},
+			says:    "(?s)^Stuck: .*anti-affinity.*gone, or was not read", never: "Move those",
+		},
+		"the scheduler has tried again since the deletion": {
+			objects: []string{
+				one, avoided(ofOthers, "priority: 0"), deleted(2), host,
+				eventYAML("Pod/web-bbbbb", "Warning FailedScheduling", "", 2, 30, 1),
+			},
+			says: "^Stuck: .*anti-affinity",
+		},
+		"an avoided pod is left": {
+			objects: []string{two, ready, avoided(ofPod, avoidsWeb), deleted(2), host},
+			says:    "^Stuck: pod anti-affinity allows one pod per host",
+		},
 		"a peer that is created later": {
 			objects: []string{
 				strings.Replace(workloadYAML("StatefulSet", 2, ""), "selector:", "serviceName: web, selector:", 1),

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/internal/kube/events"
 	"github.com/kubeplan/kubeplan/internal/kube/scheduling"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/nodematch"
@@ -232,6 +234,9 @@ func hostPorts(pod *corev1.Pod) (numbers []string) {
 }
 
 func (p pendingPod) whyAvoided(o obstacle) finding.Finding {
+	if p.lacksConflict(o) {
+		return p.whyConflictIsMissing(o)
+	}
 	found := finding.Finding{Reason: reasons.PodAntiAffinityConflict}
 	look := fix.Look("", "get pods -A -o wide --show-labels").
 		With("find the conflicting pods by their labels. Move those pods%s", p.OrAdd("a node"))
@@ -257,6 +262,58 @@ func (p pendingPod) whyAvoided(o obstacle) finding.Finding {
 		look = fix.Look("", "get nodes").With("add a node, or run fewer replicas")
 	}
 	found.Fixes = look.Then(p.Correct("change the anti-affinity from required to preferred"))
+	return found
+}
+
+// lacksConflict reports whether the input has pods, but none that explains what the scheduler has
+// said about anti-affinity.
+func (p pendingPod) lacksConflict(o obstacle) bool {
+	lacksOwnPods := p.Workload == nil || subject.Missing(p.Cluster, p.Workload) > 0
+	if o.blocker() != nil || lacksOwnPods || !p.Cluster.Lists("Pod", p.Namespace) {
+		return false
+	}
+	conflicts := func(other *corev1.Pod) bool {
+		isPlaced := other.Spec.NodeName != "" && !pods.IsFinished(other)
+		if o.rule == scheduling.AntiAffinityOfOthers {
+			return isPlaced && avoids(other, p.Pod)
+		}
+		return isPlaced && avoids(p.Pod, other)
+	}
+	return len(p.fit.Nodes()) > 0 || !slices.ContainsFunc(objects.List[*corev1.Pod](p.Cluster, ""), conflicts)
+}
+
+// schedulerRetry is how long an unschedulable pod may wait for its next attempt. The scheduler
+// checks twice a minute which pods have waited for five minutes.
+const schedulerRetry = 5*time.Minute + 30*time.Second
+
+// whyConflictIsMissing reports the last result of the scheduler, which may be out of date.
+func (p pendingPod) whyConflictIsMissing(o obstacle) finding.Finding {
+	rule := "pod anti-affinity"
+	if o.rule == scheduling.AntiAffinityOfOthers {
+		rule = "the anti-affinity of other pods"
+	}
+	found := finding.Finding{
+		Reason: reasons.PodAntiAffinityConflict,
+		Cause:  fmt.Sprintf("the scheduler last reported that %s excludes %s", rule, o.where()),
+		Facts:  []string{"the input does not confirm that: a conflicting pod is gone, or was not read"},
+		Fixes: fix.Look("", "get pods -A -o wide --show-labels").
+			With("look for conflicting pods in all namespaces. If there are none, wait for the next attempt of the scheduler"),
+	}
+	lastAttempt := pods.Condition(p.Pod, corev1.PodScheduled).LastTransitionTime.Time
+	if event := p.LastEvent("FailedScheduling"); event != nil {
+		lastAttempt = events.Time(event)
+	}
+	since := pods.Latest(lastAttempt, p.Now().Add(-schedulerRetry))
+	hasDeletedPod := func(controller plan.Object) bool {
+		return events.Last(p.Cluster.Events(controller), since, "SuccessfulDelete") != nil
+	}
+	if hasDeletedPod(p.Workload) || slices.ContainsFunc(p.Cluster.Below(p.Workload), hasDeletedPod) {
+		found.Transient = true
+		found.Facts = []string{
+			"a pod of this workload was deleted since then",
+			"the scheduler can take five minutes to try again",
+		}
+	}
 	return found
 }
 
