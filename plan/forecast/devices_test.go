@@ -61,24 +61,52 @@ spec:
 `
 )
 
-// A claim of any namespace can hold a device. If the input shows no such claim, the report says so.
+// A claim of any namespace can hold a device. If the forecast may miss one, the report says so.
 func TestDeviceOfAnotherNamespace(t *testing.T) {
-	for saved, isHeld := range map[string]bool{nodeWithOneGPU: false, nodeWithOneGPU + claimOfOtherTeam: true} {
-		cluster, err := snapshot.Read([]byte(saved))
-		if err != nil {
-			t.Fatal(err)
-		}
-		change, err := forecast.Manifests("shop", []byte(needsGPU))
-		if err != nil {
-			t.Fatal(err)
-		}
-		report, err := forecast.Preview(cluster, forecast.Change{Manifests: change}, forecast.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		isNamed := strings.Contains(report.String(), "whether other namespaces hold the devices")
-		if fails := !strings.HasPrefix(report.String(), "OK"); fails != isHeld || isNamed == isHeld {
-			t.Errorf("the device is held: %t\n%s", isHeld, report)
-		}
+	claim, pod, _ := strings.Cut(strings.TrimPrefix(claimOfOtherTeam, "---\n"), "---\n")
+	claim, pod = "---\n"+claim, "---\n"+pod
+	fromTemplate := strings.Replace(pod, "resourceClaimName: training", "resourceClaimTemplateName: gpu", 1)
+	const generated = "resourceClaimStatuses: [{name: gpu, resourceClaimName: training}], "
+	withStatus := strings.Replace(fromTemplate, "status: {", "status: {"+generated, 1)
+	template := object("resource.k8s.io/v1", "ResourceClaimTemplate", "name: gpu, namespace: research",
+		"spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}}")
+	unusedClaim := object("resource.k8s.io/v1", "ResourceClaim", "name: spare, namespace: lab", "spec: {}")
+	onAllNodes := object("resource.k8s.io/v1", "ResourceSlice", "name: rack",
+		"spec: {driver: gpu, allNodes: true, pool: {name: rack}, devices: [{name: b}]}")
+	needsExtendedResource := deployment("", "resources: {limits: {deviceclass.resource.kubernetes.io/gpu: 1}},")
+	needsExtendedResource = strings.Replace(needsExtendedResource, "replicas: 2", "replicas: 1", 1)
+
+	for _, test := range []struct {
+		name, saved, change string
+		isHeld, isNamed     bool
+	}{
+		{name: "no claim is known", change: needsGPU, isNamed: true},
+		{name: "no claim holds the device", saved: unusedClaim, change: needsGPU},
+		{name: "a pod names its claim", saved: claim + pod, change: needsGPU, isHeld: true},
+		{name: "a claim has outlived its template", saved: claim + withStatus, change: needsGPU, isHeld: true},
+		{name: "only the template shows the need", saved: claim + fromTemplate + template, change: needsGPU, isHeld: true},
+		{name: "the change requests an extended resource", saved: claim + pod, change: needsExtendedResource, isHeld: true},
+		{name: "the pod of a claim is unknown", saved: claim, change: needsGPU, isNamed: true},
+		{name: "the claim of a pod is unknown", saved: pod + unusedClaim, change: needsGPU, isNamed: true},
+		{name: "nodes share a device", saved: claim + pod + onAllNodes, change: needsGPU, isNamed: true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			cluster, err := snapshot.Read([]byte(nodeWithOneGPU + test.saved))
+			if err != nil {
+				t.Fatal(err)
+			}
+			change, err := forecast.Manifests("shop", []byte(test.change))
+			if err != nil {
+				t.Fatal(err)
+			}
+			report, err := forecast.Preview(cluster, forecast.Change{Manifests: change}, forecast.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			isNamed := strings.Contains(report.String(), "whether other namespaces hold the devices")
+			if fails := !strings.HasPrefix(report.String(), "OK"); fails != test.isHeld || isNamed != test.isNamed {
+				t.Errorf("want a failure: %t, want a note: %t\n%s", test.isHeld, test.isNamed, report)
+			}
+		})
 	}
 }

@@ -62,6 +62,8 @@ func (c *Cluster) deviceClaims(pod *corev1.Pod) (claims []deviceClaim, missing [
 			} else {
 				lacks("ResourceClaim", name, fmt.Sprintf("resourceclaim.resource.k8s.io %q not found", name))
 			}
+		} else if claim := c.generatedClaim(pod, ref.Name); claim != nil { // its template may be unread, or gone
+			claims = append(claims, newDeviceClaim("", &claim.Spec))
 		} else if name := generic.Deref(ref.ResourceClaimTemplateName, ""); name != "" {
 			if template := Find[*resourcev1.ResourceClaimTemplate](c, pod.Namespace, name); template != nil {
 				claims = append(claims, newDeviceClaim("", &template.Spec.Spec))
@@ -71,6 +73,16 @@ func (c *Cluster) deviceClaims(pod *corev1.Pod) (claims []deviceClaim, missing [
 		}
 	}
 	return claims, missing
+}
+
+// generatedClaim returns the claim that was made from a template for a pod, or nil.
+func (c *Cluster) generatedClaim(pod *corev1.Pod, name string) *resourcev1.ResourceClaim {
+	for _, status := range pod.Status.ResourceClaimStatuses {
+		if status.Name == name && status.ResourceClaimName != nil {
+			return Find[*resourcev1.ResourceClaim](c, pod.Namespace, *status.ResourceClaimName)
+		}
+	}
+	return nil
 }
 
 // extendedResources returns the DeviceClasses that serve requests such as example.com/gpu, on nodes

@@ -131,10 +131,9 @@ func (s *scene) noteUnsimulated(m *member) {
 			m.assume("whether a device is free for the ResourceClaim %s of %s. The forecast assumes that a device is free", name, m.Ref)
 		}
 	}
-	if len(pod.ResourceClaims) > 0 && s.Observed.Knows("ResourceSlice") {
-		isElsewhere := func(claim plan.Object) bool { return claim.GetNamespace() != m.Ref.Namespace }
-		if !slices.ContainsFunc(s.Observed.List("ResourceClaim", ""), isElsewhere) {
-			m.assume("whether other namespaces hold the devices that %s needs. The input has no ResourceClaim of another namespace", m.Ref)
+	if s.needsDevices(pod) && s.Observed.Knows("ResourceSlice") {
+		if gap := s.whyDevicesAreUncounted(m.Ref.Namespace); gap != "" {
+			m.assume("whether other namespaces hold the devices that %s needs. %s", m.Ref, gap)
 		}
 	}
 	s.noteUnchecked(m)

@@ -82,7 +82,7 @@ func (p *Player) sharedBy(m *member, hasFiniteNodes bool) (shared []string) {
 		for _, claim := range world.ClaimNames(pod) {
 			shared = append(shared, "claim "+namespace+"/"+claim)
 		}
-		if len(pod.ResourceClaims) > 0 {
+		if p.needsDevices(pod) {
 			shared = append(shared, "devices")
 		}
 	}
@@ -109,7 +109,7 @@ func (p *Player) neighbors() []neighbor {
 			if !pods.IsFinished(pod) {
 				p.knownNeighbors = append(p.knownNeighbors, neighbor{
 					Pod: pod, selectors: neighborSelectors(&pod.Spec), claims: world.ClaimNames(&pod.Spec),
-					hasPorts: len(scheduling.HostPorts(pod)) > 0, hasDevices: len(pod.Spec.ResourceClaims) > 0,
+					hasPorts: len(scheduling.HostPorts(pod)) > 0, hasDevices: holdsDevices(pod),
 				})
 			}
 		}
@@ -134,7 +134,7 @@ func (p *Player) concerns(members []*member) func(neighbor) bool {
 		priority = max(priority, p.priorityOf(m.Template()))
 		for _, pod := range m.Specs() {
 			selectors = append(selectors, neighborSelectors(pod)...)
-			hasPorts, hasDevices = hasPorts || len(world.HostPorts(pod)) > 0, hasDevices || len(pod.ResourceClaims) > 0
+			hasPorts, hasDevices = hasPorts || len(world.HostPorts(pod)) > 0, hasDevices || p.needsDevices(pod)
 			for _, claim := range world.ClaimNames(pod) {
 				claims[namespace+"/"+claim] = true
 			}

@@ -212,9 +212,9 @@ func (s *scene) surroundings(namespaces []string) (all []plan.Object) {
 		var found []plan.Object
 		switch {
 		case kind.Has(kinds.Required) || kind.Name == "Node" || kind.Name == "PersistentVolume": // they are chosen one by one
-		// A capacity is in the namespace of its driver, and a claim of any namespace can hold a
-		// device.
-		case !kind.Namespaced || kind.Name == "CSIStorageCapacity" || kind.Name == "ResourceClaim":
+		// A capacity is in the namespace of its driver. The claims and their templates say which
+		// devices the pods of any namespace hold.
+		case !kind.Namespaced || slices.Contains([]string{"CSIStorageCapacity", "ResourceClaim", "ResourceClaimTemplate"}, kind.Name):
 			found = s.Current.List(kind.Name, "")
 		default:
 			for _, namespace := range namespaces {
