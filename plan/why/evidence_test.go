@@ -296,6 +296,7 @@ func evidenceCases() map[string]evidenceCase {
 			says:    `^Stuck: 3 pods were replaced`,
 		},
 		"a daemon pod is taken again and again from its node": {objects: daemonOnNode(60), says: `^Stuck: 4 pods were replaced`},
+		"each new pod is preempted":                           {objects: preemptedOften(0), says: `^Stuck: Preempted`},
 		"a Warning joins a bare symptom": {
 			objects: []string{one, crashes, eventYAML("Pod/web-aaaaa", "Warning PolicyViolation", "exec is blocked", 70, 30, 1)},
 			says:    `^Stuck: .*code 1.*exec is blocked`,

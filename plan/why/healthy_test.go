@@ -121,6 +121,16 @@ func daemonOnNode(nodeAge float64) []string {
 		repeatedEvent("DaemonSet/web", "Normal SuccessfulCreate", "Created pod: web-aaaaa", 1, 0.2, 0.2))
 }
 
+// preemptedOften returns a ReplicaSet whose pods of some priority were preempted four times.
+func preemptedOften(priority int) []string {
+	all := startingPods("ReplicaSet", 1, "web-aaaaa")
+	all[1] = strings.Replace(all[1], "nodeName:", fmt.Sprintf("priority: %d, nodeName:", priority), 1)
+	for i, name := range []string{"web-bbbbb", "web-ccccc", "web-ddddd", "web-eeeee"} {
+		all = append(all, evictions("Preempted", "Preempted by pod 1234 on node n1", 0.2+float64(i), name)...)
+	}
+	return all
+}
+
 // TestHealthyWorkloads has the automation of a production cluster. No row may be Stuck.
 func TestHealthyWorkloads(t *testing.T) {
 	const plainDone, onItsWay = `^Done: [^\n]*\n`, `^On its way`
@@ -261,6 +271,11 @@ func TestHealthyWorkloads(t *testing.T) {
 				nodeYAML("n2", "", ""), strings.Replace(podYAML("web-zzzzz", "n2", 60, readyFor(59, "")), "ReplicaSet", "DaemonSet", 1),
 			}},
 			says: onItsWay,
+		},
+		{
+			name:    "other pods keep preempting a placeholder",
+			objects: []objects{preemptedOften(-1)},
+			says:    onItsWay,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
