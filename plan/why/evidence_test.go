@@ -297,6 +297,7 @@ func evidenceCases() map[string]evidenceCase {
 		},
 		"a daemon pod is taken again and again from its node": {objects: daemonOnNode(60), says: `^Stuck: 4 pods were replaced`},
 		"each new pod is preempted":                           {objects: preemptedOften(0), says: `^Stuck: Preempted`},
+		"a node stays cordoned after its reboot":              {objects: behindCordon(3), says: `^Stuck: node n1 is cordoned`},
 		"a Warning joins a bare symptom": {
 			objects: []string{one, crashes, eventYAML("Pod/web-aaaaa", "Warning PolicyViolation", "exec is blocked", 70, 30, 1)},
 			says:    `^Stuck: .*code 1.*exec is blocked`,

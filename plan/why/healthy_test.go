@@ -131,6 +131,18 @@ func preemptedOften(priority int) []string {
 	return all
 }
 
+// behindCordon returns a StatefulSet whose pod has waited for ten minutes. The only node is
+// cordoned, and has been ready for some minutes.
+func behindCordon(readySince float64) []string {
+	pod := podYAML("web-0", "''", 10, "phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]")
+	ready := fmt.Sprintf("type: Ready, lastTransitionTime: %q", minutesAgo(readySince))
+	return []string{
+		workloadYAML("StatefulSet", 1, ""),
+		strings.Replace(pod, "ReplicaSet", "StatefulSet", 1),
+		strings.Replace(nodeYAML("n1", "", "unschedulable: true"), "type: Ready", ready, 1),
+	}
+}
+
 // TestHealthyWorkloads has the automation of a production cluster. No row may be Stuck.
 func TestHealthyWorkloads(t *testing.T) {
 	const plainDone, onItsWay = `^Done: [^\n]*\n`, `^On its way`
@@ -275,6 +287,11 @@ func TestHealthyWorkloads(t *testing.T) {
 		{
 			name:    "other pods keep preempting a placeholder",
 			objects: []objects{preemptedOften(-1)},
+			says:    onItsWay,
+		},
+		{
+			name:    "the node of a StatefulSet has rebooted, and is still cordoned",
+			objects: []objects{behindCordon(1)},
 			says:    onItsWay,
 		},
 	} {

@@ -36,7 +36,7 @@ func (p pendingPod) describe(o obstacle) finding.Finding {
 	case scheduling.UntoleratedTaint:
 		return p.whyTainted(o)
 	case scheduling.Cordoned:
-		return whyCordoned(o)
+		return p.whyCordoned(o)
 	case scheduling.NodeSelector:
 		return p.whySelectorFails(o)
 	case scheduling.HostPortInUse:
@@ -95,7 +95,7 @@ func withBlocker(o obstacle, found finding.Finding) finding.Finding {
 	return found
 }
 
-func whyCordoned(o obstacle) finding.Finding {
+func (p pendingPod) whyCordoned(o obstacle) finding.Finding {
 	found := finding.Finding{
 		Reason: reasons.NodeCordoned,
 		Cause:  o.where() + words.IsOrAre(o.count) + "cordoned",
@@ -107,6 +107,15 @@ func whyCordoned(o obstacle) finding.Finding {
 	}
 	if len(o.nodes) > 1 {
 		found.Cause += ": " + words.List(words.NamesOf(o.nodes))
+	}
+	// A tool that reboots nodes uncordons a node soon after the node is back.
+	for _, node := range o.nodes {
+		ready := objects.NodeCondition(node, corev1.NodeReady)
+		if ready.Status == corev1.ConditionTrue && p.Since(ready.LastTransitionTime.Time) < reasons.Settling {
+			found.Transient = true
+			found.Add("node %s has only just become ready", node.Name)
+			break
+		}
 	}
 	return found
 }

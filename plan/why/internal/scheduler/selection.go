@@ -70,7 +70,7 @@ func (p pendingPod) whyTainted(o obstacle) finding.Finding {
 	case taint.Key == "":
 		found.Cause = "the pod does not tolerate a taint of " + o.where()
 	case taint.Key == corev1.TaintNodeUnschedulable:
-		return whyCordoned(o)
+		return p.whyCordoned(o)
 	case nodes.IsConditionTaint(taint):
 		found.Reason = nodes.BadConditions[slices.IndexFunc(nodes.BadConditions, func(i nodes.BadCondition) bool {
 			return i.Taint == taint.Key
