@@ -104,7 +104,8 @@
 //     images, the default spreading of replicas, and gang scheduling.
 //   - Volumes: failures of a provisioner. CSIStorageCapacities are read only from a saved cluster.
 //   - Devices: CEL selectors (the report warns), constraints, taints and sharing. In a live
-//     cluster, only the ResourceClaims in the namespaces of the change are read.
+//     cluster, only the ResourceClaims in the namespaces of the change are read. A device counts
+//     as taken only on the node of the pod that holds it. The report says if it may miss a holder.
 //   - Admission: quotas for ResourceClaims, exemptions from Pod Security, and webhooks for
 //     evictions. Other webhooks and admission policies need a dry run.
 //   - Traffic: Services without a selector, IP families, traffic policies, and the delay of proxies
