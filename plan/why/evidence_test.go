@@ -222,6 +222,10 @@ func evidenceCases() map[string]evidenceCase {
 			objects: append([]string{one, ready}, evictions("Evicted", "Node is rebalanced", 4, "web-bbbbb", "web-ccccc", "web-ddddd")...),
 			says:    `^Done: .*the pod was evicted: "Node is rebalanced"`, never: "node evicts|kubectl.* (edit|undo)",
 		},
+		"gone pods were of the only revision": {
+			objects: append(deploymentYAML(1, 60), evicted("web-1-bbbbb", 5)),
+			says:    `^Done: .*has lost 1 pod`, never: "rollout undo",
+		},
 		"one preemption is no news": {objects: []string{one, ready, preempted("web-bbbbb", 4)}, never: "but"},
 		"the gone pod of another workload": {
 			objects: []string{one, ready, evicted("web-api-bbbbb", 4)}, never: "but",

@@ -21,6 +21,9 @@ import (
 // Without a number, kubectl goes back to the version before this one, which may never have run.
 func (p Pod) Undo() fix.Commands {
 	old := generic.Filter(p.oldPods(), func(pod *corev1.Pod) bool { return IsSteady(pod, p.Now()) })
+	if len(old) > 0 && objects.ControllerOf(p.Pod) == "" { // only an event shows the pod, so all others seem old
+		old = generic.Without(old, p.hasCurrentTemplate)
+	}
 	needsNewPods := len(old) > 0 && len(old) < int(objects.Replicas(p.Workload))
 	if needsNewPods && p.lacksOnlyNode() && p.Cluster.Knows("Node") {
 		old = generic.Without(old, p.fitsNoBetter)
@@ -47,6 +50,12 @@ func (p Pod) Undo() fix.Commands {
 			Then(command)
 	}
 	return command
+}
+
+// hasCurrentTemplate reports whether another pod of a Deployment belongs to its new ReplicaSet.
+func (p Pod) hasCurrentTemplate(other *corev1.Pod) bool {
+	current := p.Cluster.NewReplicaSet(p.Workload.(*appsv1.Deployment))
+	return current != nil && objects.ControllerOf(other) == current.UID
 }
 
 // lacksOnlyNode reports whether a pod has no node, and other pods of its revision work.
