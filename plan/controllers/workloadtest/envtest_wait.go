@@ -69,11 +69,15 @@ func (c *Cluster) Settle() {
 				"and the next action is still: %s", limit, next)
 		}
 	}
-	c.mu.Lock()
-	images := maps.Clone(c.kubelets.Images)
-	c.mu.Unlock()
-	cluster.LogWaits(c.t, c.read(cluster.Simulated), images, time.Now())
+	cluster.LogWaits(c.t, c.read(cluster.Simulated), c.images(), time.Now())
 	c.report()
+}
+
+// images returns a copy of the behaviors of the images.
+func (c *Cluster) images() map[string]Behavior {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return maps.Clone(c.kubelets.Images)
 }
 
 // RolledOut waits until a workload is rolled out, or a Job is complete. The test fails if the
@@ -130,13 +134,7 @@ func (c *Cluster) readUpToDate(ref plan.Ref) cluster.View {
 		if pending != "" {
 			timeout = limit // a container may use its grace period
 		} else {
-			all, byUID := c.cached() // it takes long to read the other kinds
-			maps.Copy(all, view)
-			others := c.plan(all, now)
-			others.Actions = slices.DeleteFunc(others.Actions, func(action plan.Action) bool {
-				return action.Target().UID == workload.GetUID() && c.hasNewOwner(workload, byUID) // it is never sent
-			})
-			pending = cluster.PendingWrite(view, workload, others, now)
+			pending = c.pendingWrite(view, workload, now)
 		}
 		if pending == "" {
 			return view
@@ -146,6 +144,21 @@ func (c *Cluster) readUpToDate(ref plan.Ref) cluster.View {
 			return view
 		}
 	}
+}
+
+// pendingWrite describes a write that is due for a workload or its pods. It is empty if there is
+// none.
+func (c *Cluster) pendingWrite(view cluster.View, workload plan.Object, now time.Time) string {
+	all, byUID := c.cached() // it takes long to read the other kinds
+	maps.Copy(all, view)
+	// The garbage collector plans to delete a workload whose owner has a kind that is not served.
+	// But send drops that action, so waiting for it would never end.
+	isNeverSent := func(action plan.Action) bool {
+		return action.Target().UID == workload.GetUID() && c.hasNewOwner(workload, byUID)
+	}
+	others := c.plan(all, now)
+	others.Actions = slices.DeleteFunc(others.Actions, isNeverSent)
+	return cluster.PendingWrite(view, workload, others, now)
 }
 
 // refusal returns the last answer of the API server if it refuses the pods of a workload.

@@ -28,9 +28,8 @@ func (r *run) observe(kind schema.GroupVersionKind, before, after client.Object)
 	}
 	if r.trace.current == nil {
 		r.trace.noteOtherWrite(kind)
-		if job, isJob := before.(*batchv1.Job); isJob && after == nil && job.Spec.TTLSecondsAfterFinished != nil &&
-			!cluster.BelongsToWorkload(job) && r.phase.expiries != nil { // an initial Job can expire before the first phase
-			r.phase.expiries[r.world.describe(job)]++
+		if after == nil && hasOwnTTL(before) {
+			r.phase.countExpiry(r.world.describe(before))
 		}
 	} else if !r.observeOperator(kind, before, after) {
 		return
@@ -41,8 +40,14 @@ func (r *run) observe(kind schema.GroupVersionKind, before, after client.Object)
 	}
 }
 
-// observeOperator notes a write of the operator. It reports whether the write has changed more than
-// times, messages and what is ignored, or moves a generation: any other write triggers no reconcile.
+// hasOwnTTL reports whether an object is a Job with a TTL that belongs to no CronJob.
+func hasOwnTTL(obj client.Object) bool {
+	job, isJob := obj.(*batchv1.Job)
+	return isJob && job.Spec.TTLSecondsAfterFinished != nil && !cluster.BelongsToWorkload(job)
+}
+
+// observeOperator notes a write of the operator, and reports whether it triggers a reconcile. For
+// that, it has to change more than times, messages and what is ignored, or move a generation.
 func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client.Object) bool {
 	if r.ReadsOwnWrites {
 		r.world.store.Refresh(kind)
@@ -50,7 +55,7 @@ func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client
 	changes := r.world.states.ObserveOperator(kind, before, after)
 	if before != nil && after != nil {
 		if len(changes) == 0 {
-			return r.phase.isFirstMove(after, r.moveOfGeneration(before, after))
+			return r.observeGeneration(before, after)
 		}
 		if !equality.Semantic.DeepEqual(workloads.Template(before), workloads.Template(after)) {
 			r.phase.rollouts[r.world.describe(after)]++
@@ -64,21 +69,29 @@ func (r *run) observeOperator(kind schema.GroupVersionKind, before, after client
 	return true
 }
 
-// moveOfGeneration says whether a write without a visible change has observed a generation, or has
-// raised it with an empty struct. Another controller may wait for that. Otherwise it is empty.
-func (r *run) moveOfGeneration(before, after client.Object) string {
-	old, next := maps.Clone(r.world.store.Content(before)), maps.Clone(r.world.store.Content(after))
-	oldStatus, _ := old["status"].(map[string]any)
-	status, _ := next["status"].(map[string]any)
-	delete(old, "metadata")
-	delete(next, "metadata")
-	switch {
-	case !reflect.DeepEqual(oldStatus["observedGeneration"], status["observedGeneration"]):
-		return "observed"
-	case before.GetGeneration() != after.GetGeneration() && reflect.DeepEqual(old, next):
-		return "raised"
+// observeGeneration notes a write without a visible change, and reports whether it triggers a
+// reconcile. Another controller may wait for a generation, or for its observation.
+func (r *run) observeGeneration(before, after client.Object) bool {
+	old, next := r.world.store.Content(before), r.world.store.Content(after)
+	isObserved := !reflect.DeepEqual(observedGeneration(old), observedGeneration(next))
+	// A content has no empty structs. So if the contents are equal, such a struct is the change.
+	isRaisedByEmptyStruct := before.GetGeneration() != after.GetGeneration() &&
+		reflect.DeepEqual(withoutMetadata(old), withoutMetadata(next))
+	if !isObserved && !isRaisedByEmptyStruct {
+		return false
 	}
-	return ""
+	return r.phase.noteMove(generationMove{object: after.GetUID(), isObserved: isObserved})
+}
+
+func observedGeneration(content map[string]any) any {
+	status, _ := content["status"].(map[string]any)
+	return status["observedGeneration"]
+}
+
+func withoutMetadata(content map[string]any) map[string]any {
+	content = maps.Clone(content)
+	delete(content, "metadata")
+	return content
 }
 
 // observePod notes what happens to a pod, for the history and the checks.

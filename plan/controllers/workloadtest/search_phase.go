@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest/internal/operator"
 )
@@ -47,7 +47,7 @@ type phase struct {
 	rollouts                map[string]int // by workload
 	expiries                map[string]int // by Job with a TTL: how often the cluster has removed it
 
-	moves map[string]bool // of generations, since the last change: see isFirstMove
+	moves map[generationMove]bool // since the last change
 
 	ticks       []time.Time // when a call that only RequeueAfter has caused has changed something
 	activities  map[string]bool
@@ -59,7 +59,8 @@ func newPhase(edit int, duration time.Duration) phase {
 	now := time.Now()
 	p := phase{
 		edit: edit, began: now, lastChange: now, lastNovelty: now,
-		rollouts: map[string]int{}, expiries: map[string]int{}, activities: map[string]bool{}, moves: map[string]bool{},
+		rollouts: map[string]int{}, expiries: map[string]int{},
+		moves: map[generationMove]bool{}, activities: map[string]bool{},
 	}
 	if duration > 0 {
 		p.ends = now.Add(duration)
@@ -120,13 +121,25 @@ func (p *phase) noteChange(a *attempt) {
 	}
 }
 
-// isFirstMove reports whether a generation moves in this way for the first time since the last
-// change. A time or an ignored field can raise it in each call, and that must not cause the next.
-func (p *phase) isFirstMove(obj client.Object, move string) bool {
-	key := string(obj.GetUID()) + " " + move
-	isFirst := move != "" && !p.moves[key]
-	p.moves[key] = true
+// generationMove is a write that only raises or observes the generation of an object.
+type generationMove struct {
+	object     types.UID
+	isObserved bool // otherwise it is raised
+}
+
+// noteMove reports whether a move is the first of its kind since the last change. A time or an
+// ignored field can raise a generation in each call, and that must not cause the next call.
+func (p *phase) noteMove(move generationMove) (isFirst bool) {
+	isFirst = !p.moves[move]
+	p.moves[move] = true
 	return isFirst
+}
+
+// countExpiry notes that the cluster has removed a Job with a TTL.
+func (p *phase) countExpiry(job string) {
+	if !p.began.IsZero() { // an initial Job can expire before the first phase
+		p.expiries[job]++
+	}
 }
 
 // countCall returns a problem if the operator does not come to rest.

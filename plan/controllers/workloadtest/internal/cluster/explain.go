@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -40,22 +39,37 @@ const usualTime = 5 * time.Minute
 // explain names a cause without waiting for the usual time. But those minutes have not passed, so
 // they add to no age, and blame no component that has yet to act.
 func explain(objects []plan.Object, workload plan.Object, now time.Time) why.Answer {
-	answer := why.Explain(snapshot.New(now, objects...), RefOf(workload))
+	present := why.Explain(snapshot.New(now, objects...), RefOf(workload))
 	later := why.Explain(snapshot.New(now.Add(usualTime), objects...), RefOf(workload))
-	job, isJob := workload.(*batchv1.Job)
-	hasManager := isJob && job.Spec.ManagedBy != nil && *job.Spec.ManagedBy != batchv1.JobControllerName
-	scheduler := cmp.Or(workloads.Template(workload).Spec.SchedulerName, corev1.DefaultSchedulerName)
 	switch {
-	case strings.HasPrefix(answer.Summary, later.Summary): // the rest says that a pod may only be slow
-	case later.Reason == answer.Reason:
-		return answer
-	case later.Reason == "SchedulerUnavailable" && scheduler != corev1.DefaultSchedulerName,
-		later.Reason == "ControllerUnavailable" && hasManager: // these are not simulated
+	case strings.HasPrefix(present.Summary, later.Summary):
+		return later // the present answer only adds that a pod may be slow
+	case later.Reason == present.Reason:
+		return present // it has the true ages
+	case blamesForeignComponent(later.Reason, workload):
 		later.Summary += ". That includes 5m for which the test has not waited"
-	case slices.Contains([]why.Reason{"", "ControllerUnavailable", "SchedulerUnavailable", "PodTerminating"}, later.Reason):
-		return answer
+		return later
+	case slices.Contains(reasonsOfWaiting, later.Reason):
+		return present
 	}
 	return later
+}
+
+// reasonsOfWaiting are what a healthy workload gets if time passes, and no component acts.
+var reasonsOfWaiting = []why.Reason{"", "ControllerUnavailable", "SchedulerUnavailable", "PodTerminating"}
+
+// blamesForeignComponent reports whether a reason blames a scheduler or a Job controller that is
+// not simulated, and so never acts.
+func blamesForeignComponent(reason why.Reason, workload plan.Object) bool {
+	switch reason {
+	case "SchedulerUnavailable":
+		scheduler := workloads.Template(workload).Spec.SchedulerName
+		return scheduler != "" && scheduler != corev1.DefaultSchedulerName
+	case "ControllerUnavailable":
+		job, isJob := workload.(*batchv1.Job)
+		return isJob && job.Spec.ManagedBy != nil && *job.Spec.ManagedBy != batchv1.JobControllerName
+	}
+	return false
 }
 
 // IsRolledOut judges each update strategy as a rolling update. For the others, [workloads.Status]
@@ -113,16 +127,25 @@ func WhyNot(view components.View, history []sim.Write, ref plan.Ref, images map[
 
 // whyEndless returns more sentences if a container is meant to end, and its Behavior prevents that.
 func whyEndless(workload plan.Object, reason why.Reason, images map[string]components.Behavior) string {
-	for _, c := range workloads.Template(workload).Spec.InitContainers {
-		if b := behaviorOf(c, images); reason == "InitContainerRunning" && b.NeverReady && b.Run == 0 && !isSidecar(c) {
-			return ". With NeverReady, an init container of image " + c.Image + " never ends. To let it end, give it another image"
+	spec := workloads.Template(workload).Spec
+	for _, container := range spec.InitContainers {
+		behavior := behaviorOf(container, images)
+		isEndless := behavior.NeverReady && behavior.Run == 0
+		if reason == "InitContainerRunning" && isEndless && !isSidecar(container) {
+			return ". With NeverReady, an init container of image " + container.Image + " never ends. " +
+				"To let it end, give it another image"
 		}
 	}
-	if job, isJob := workload.(*batchv1.Job); isJob && job.Status.Active > 0 {
-		for _, c := range job.Spec.Template.Spec.Containers {
-			if b := behaviorOf(c, images); !b.Ends && b.Run == 0 && !b.Missing && b.Waiting == nil {
-				return ". With the Behavior of image " + c.Image + ", a Job never ends. To let it end, use a Behavior with Ends: true"
-			}
+	if job, isJob := workload.(*batchv1.Job); !isJob || job.Status.Active == 0 {
+		return ""
+	}
+	for _, container := range spec.Containers {
+		behavior := behaviorOf(container, images)
+		canStart := !behavior.Missing && behavior.Waiting == nil
+		isEndless := !behavior.Ends && behavior.Run == 0
+		if canStart && isEndless {
+			return ". With the Behavior of image " + container.Image + ", a Job never ends. " +
+				"To let it end, use a Behavior with Ends: true"
 		}
 	}
 	return ""

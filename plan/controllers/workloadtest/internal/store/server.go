@@ -41,7 +41,8 @@ func (s *Store) Writer(builder fake.ClientBuilder) (client.WithWatch, error) {
 		SubResourcePatch:  srv.patchSubresource,
 		SubResourceApply:  srv.applySubresource,
 	})
-	if hasInterceptors := reflect.TypeOf(built) == reflect.TypeOf(corrected); hasInterceptors && !isTaken {
+	hasInterceptors := reflect.TypeOf(built) == reflect.TypeOf(corrected) // both wrap another client
+	if hasInterceptors && !isTaken {
 		return nil, errors.New("Search cannot read the interceptors of the Client with this version of controller-runtime: " +
 			"update kubeplan, or wrap the client of the operator with interceptor.NewClient instead")
 	}
