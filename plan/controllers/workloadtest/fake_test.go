@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -160,36 +159,6 @@ func TestWhyGone(t *testing.T) {
 		cluster.Settle()
 		check(t, client.IgnoreNotFound(c.Delete(t.Context(), tt.workload)))
 		expect(t, cluster.Why(tt.workload), tt.want)
-	}
-}
-
-// Why names a cause at once, but does not pretend that minutes have passed.
-func TestWhyAddsNoTime(t *testing.T) {
-	job := func(managedBy *string) *batchv1.Job {
-		return &batchv1.Job{ObjectMeta: named, Spec: batchv1.JobSpec{ManagedBy: managedBy, Template: jobTemplate()}}
-	}
-	gated, recreated := deployment(1, "web"), deployment(1, "web")
-	gated.Spec.Template.Spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: "example.com/gate"}}
-	recreated.Spec.Strategy.Type = appsv1.RecreateDeploymentStrategyType
-	for want, workload := range map[string]client.Object{
-		`^the Job has been running for 5s$`:         job(nil),
-		`example.com/queue .* test has not waited$`: job(new("example.com/queue")),
-		`example.com/gate is not true \(Pod [^.]*$`: gated,
-		`^pod \S+ is terminating$`:                  recreated,
-	} {
-		c := fake.NewClientBuilder().WithObjects(workload).Build()
-		cluster := workloadtest.Fake(t, c)
-		cluster.Image("job", workloadtest.FinishesAfter(time.Minute, 0))
-		cluster.Image("web", workloadtest.Behavior{Stop: 20 * time.Second})
-		if workload == recreated {
-			cluster.Settle()
-			get(t, c, recreated).Spec.Template.Spec.Containers[0].Image = "web:2"
-			check(t, c.Update(t.Context(), recreated))
-		}
-		cluster.Advance(5 * time.Second)
-		if why := cluster.Why(workload); !regexp.MustCompile(want).MatchString(why) {
-			t.Errorf("got %q, want %s", why, want)
-		}
 	}
 }
 

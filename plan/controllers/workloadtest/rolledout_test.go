@@ -1,6 +1,7 @@
 package workloadtest_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -116,25 +117,74 @@ func TestBrokenWorkloads(t *testing.T) {
 	}
 }
 
+// Why names a cause at once, but does not pretend that minutes have passed.
+func TestWhyAddsNoTime(t *testing.T) {
+	job := func(managedBy *string) *batchv1.Job {
+		return &batchv1.Job{ObjectMeta: named, Spec: batchv1.JobSpec{ManagedBy: managedBy, Template: jobTemplate()}}
+	}
+	gated := deployment(1, "web")
+	gated.Spec.Template.Spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: "example.com/gate"}}
+	recreated := deployment(1, "web")
+	recreated.Spec.Strategy.Type = appsv1.RecreateDeploymentStrategyType
+	for name, tt := range map[string]struct {
+		workload  client.Object
+		isUpdated bool
+		want      string // a regular expression
+	}{
+		"a new Job":                   {workload: job(nil), want: `^the Job has been running for 5s$`},
+		"a Job of another controller": {workload: job(new("example.com/queue")), want: `example.com/queue .* test has not waited$`},
+		"a readiness gate":            {workload: gated, want: `example.com/gate is not true \(Pod [^.]*$`},
+		"a pod that stops":            {workload: recreated, isUpdated: true, want: `^pod \S+ is terminating$`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := fake.NewClientBuilder().WithObjects(tt.workload).Build()
+			cluster := workloadtest.Fake(t, c)
+			cluster.Image("job", workloadtest.FinishesAfter(time.Minute, 0))
+			cluster.Image("web", workloadtest.Behavior{Stop: 20 * time.Second})
+			if tt.isUpdated {
+				cluster.Settle()
+				workloads.Template(get(t, c, tt.workload)).Spec.Containers[0].Image = "web:2"
+				check(t, c.Update(t.Context(), tt.workload))
+			}
+			cluster.Advance(5 * time.Second)
+			if why := cluster.Why(tt.workload); !regexp.MustCompile(tt.want).MatchString(why) {
+				t.Errorf("got %q, want %s", why, tt.want)
+			}
+		})
+	}
+}
+
 // A test can use these behaviors to keep a Job running. Or it has overlooked that they do.
 func TestEndlessContainers(t *testing.T) {
-	const job, init = "a Job never ends", "an init container of image migrate never ends"
-	for _, tt := range []struct {
+	const (
+		endlessJob  = "a Job never ends"
+		endlessInit = "an init container of image migrate never ends"
+	)
+	slow := workloadtest.ReadyAfter(time.Second)
+	slowAndEnds := workloadtest.Behavior{Ready: time.Second, Ends: true}
+	unreadyAndEnds := workloadtest.Behavior{NeverReady: true, Ends: true}
+	for name, tt := range map[string]struct {
 		strategy string
-		podHealth
+		image    string
+		behavior workloadtest.Behavior
+		want     string
 	}{
-		{"Job", podHealth{"web", workloadtest.NeverReady, job}},
-		{"Job", podHealth{"web", workloadtest.ReadyAfter(time.Second), job}},
-		{"Job", podHealth{"web", workloadtest.Behavior{NeverReady: true, Ends: true}, ""}},
-		{"Job", podHealth{"web", workloadtest.Behavior{Ready: time.Second, Ends: true}, ""}},
-		{"Job", podHealth{"migrate", workloadtest.ReadyAfter(time.Second), ""}},
-		{"Job", podHealth{"migrate", workloadtest.NeverReady, init}},
-		{"Deployment Recreate", podHealth{"migrate", workloadtest.Behavior{NeverReady: true, Ends: true}, init}},
+		"NeverReady":           {strategy: "Job", image: "web", behavior: workloadtest.NeverReady, want: endlessJob},
+		"ReadyAfter":           {strategy: "Job", image: "web", behavior: slow, want: endlessJob},
+		"NeverReady with Ends": {strategy: "Job", image: "web", behavior: unreadyAndEnds},
+		"Ready with Ends":      {strategy: "Job", image: "web", behavior: slowAndEnds},
+
+		"init, ReadyAfter":           {strategy: "Job", image: "migrate", behavior: slow},
+		"init, NeverReady":           {strategy: "Job", image: "migrate", behavior: workloadtest.NeverReady, want: endlessInit},
+		"init, NeverReady with Ends": {strategy: "Deployment Recreate", image: "migrate", behavior: unreadyAndEnds, want: endlessInit},
 	} {
-		workload := allStrategies()[tt.strategy]
-		fakeCluster := workloadtest.Fake(t, fake.NewClientBuilder().WithObjects(workload).Build())
-		fakeCluster.Image(tt.image, tt.behavior)
-		tt.expectVerdict(t, workload, func(t testing.TB) cluster { return fakeCluster.For(t) })
+		t.Run(name, func(t *testing.T) {
+			workload := allStrategies()[tt.strategy]
+			fakeCluster := workloadtest.Fake(t, fake.NewClientBuilder().WithObjects(workload).Build())
+			fakeCluster.Image(tt.image, tt.behavior)
+			health := podHealth{tt.image, tt.behavior, tt.want}
+			health.expectVerdict(t, workload, func(t testing.TB) cluster { return fakeCluster.For(t) })
+		})
 	}
 }
 

@@ -77,10 +77,13 @@ func TestSearchDeadlines(t *testing.T) {
 	expires(60)(expiringJob)
 	const restless = "the operator does not come to rest: it still changes something after 300 calls"
 	testCases(t, map[string]searchCase{
-		"a TTL of a minute":                {setUp: with(jobOnce(expires(60)), jobExists(false))},
-		"a TTL of an hour":                 {setUp: with(jobOnce(expires(3600)), jobExists(false))},
-		"a TTL of a day":                   {setUp: with(jobOnce(expires(86400)), jobExists(true))},
-		"the Job runs again after its TTL": {setUp: with(creates(expiringJob)), report: restless + "\nJob default/web has ttlSecondsAfterFinished"},
+		"a TTL of a minute": {setUp: with(jobOnce(expires(60)), jobExists(false))},
+		"a TTL of an hour":  {setUp: with(jobOnce(expires(3600)), jobExists(false))},
+		"a TTL of a day":    {setUp: with(jobOnce(expires(86400)), jobExists(true))},
+		"the Job runs again after its TTL": {
+			setUp:  with(creates(expiringJob)),
+			report: restless + "\nJob default/web has ttlSecondsAfterFinished",
+		},
 		"an initial Job expires at once": {setUp: with(creates(&corev1.Secret{ObjectMeta: named}), jobExists(false), func(s *scenario) {
 			initial := expiringJob.DeepCopy()
 			expires(0)(initial)

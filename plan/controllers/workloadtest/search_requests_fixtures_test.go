@@ -245,9 +245,9 @@ func readsScale(c *caller) error {
 	return err
 }
 
-// keepsKinds expects that a typed object has the kind with which it was sent, except after a create.
+// keepsKinds expects that a typed object has the kind with which it was sent, unless it is created.
 func keepsKinds(c *caller) error {
-	d, secret := &appsv1.Deployment{}, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"}}
+	key, d := client.ObjectKey{Namespace: c.namespace, Name: "web"}, &appsv1.Deployment{}
 	empty := client.RawPatch(types.MergePatchType, []byte("{}"))
 	for _, want := range []metav1.TypeMeta{{}, {APIVersion: "apps/v1", Kind: "Deployment"}} {
 		for i, request := range []func() error{
@@ -257,7 +257,7 @@ func keepsKinds(c *caller) error {
 			func() error { return c.client.Status().Patch(c.ctx, d, empty) },
 			func() error { return c.client.SubResource("scale").Get(c.ctx, d, &autoscalingv1.Scale{}) },
 		} {
-			utilruntime.Must(c.reader.Get(c.ctx, client.ObjectKeyFromObject(secret), d))
+			utilruntime.Must(c.reader.Get(c.ctx, key, d))
 			d.TypeMeta = want
 			if err := request(); err != nil {
 				return err
@@ -267,7 +267,10 @@ func keepsKinds(c *caller) error {
 			}
 		}
 	}
-	secret.APIVersion, secret.Kind = "v1", "Secret"
+	secret := &corev1.Secret{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
+	}
 	err := c.client.Create(c.ctx, secret, client.DryRunAll)
 	if err == nil && secret.Kind != "" {
 		panic("a create keeps the kind")
