@@ -6,6 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,9 +24,7 @@ func (c *FakeCluster) pull() {
 		if !c.isUsed(kind) {
 			continue
 		}
-		objects, err := cluster.List(c.ctx, c.client, kind)
-		c.check(err)
-		for _, obj := range objects {
+		for _, obj := range c.list(kind) {
 			ref := cluster.RefOf(obj)
 			known := c.known[ref]
 			exists[ref] = known == nil || known.GetUID() == obj.GetUID()
@@ -59,6 +58,36 @@ func (c *FakeCluster) pull() {
 	if len(c.state().List("Node", "")) == 0 {
 		c.check(c.sim.AddNode("node1", nil))
 	}
+}
+
+// list returns the objects of a kind that the components read. They must not be modified.
+func (c *FakeCluster) list(kind schema.GroupVersionKind) []plan.Object {
+	c.t.Helper()
+	if typed := c.typedInStore(kind); typed != nil {
+		return typed
+	}
+	objects, err := cluster.List(c.ctx, c.client, kind)
+	c.check(err)
+	for _, obj := range objects {
+		c.check(cluster.CheckGoType(obj))
+	}
+	return objects
+}
+
+// typedInStore returns the objects of a kind without the scheme, which may lack the Node and the
+// pods. The result is nil outside of Search, and if an object has no Go type.
+func (c *FakeCluster) typedInStore(kind schema.GroupVersionKind) []plan.Object {
+	if c.store == nil {
+		return nil
+	}
+	objects := []plan.Object{}
+	for _, obj := range c.store.All(kind) {
+		if _, isUnstructured := obj.(runtime.Unstructured); isUnstructured {
+			return nil
+		}
+		objects = append(objects, obj)
+	}
+	return objects
 }
 
 // knownExcept returns the known objects that do not exist any more, sorted.

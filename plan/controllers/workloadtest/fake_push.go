@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -46,17 +48,15 @@ func (c *FakeCluster) push() {
 // pushFromPods tells the Services and PodDisruptionBudgets of the client about its pods.
 func (c *FakeCluster) pushFromPods() {
 	c.t.Helper()
+	isUnknown := func(kind schema.GroupVersionKind) bool { return !c.client.Scheme().Recognizes(kind) }
+	if slices.ContainsFunc(cluster.FromPods, isUnknown) {
+		return
+	}
 	view := cluster.View{}
 	for _, kind := range cluster.FromPods {
-		if !c.client.Scheme().Recognizes(kind) {
-			return
+		if c.isUsed(kind) {
+			view.Add(kind, c.list(kind))
 		}
-		if !c.isUsed(kind) {
-			continue
-		}
-		objects, err := cluster.List(c.ctx, c.client, kind)
-		c.check(err)
-		view.Add(kind, objects)
 	}
 	state := c.state()
 	for _, kind := range cluster.Simulated {
@@ -88,7 +88,7 @@ func (c *FakeCluster) pushObject(ref plan.Ref, obj plan.Object) {
 	c.t.Helper()
 	c.restoreOwners(obj)
 	if c.store != nil {
-		c.known[ref] = c.store.Put(obj)
+		c.known[ref] = c.store.Put(c.inKnownForm(ref, obj))
 		return
 	}
 	stored := c.known[ref]
@@ -115,6 +115,20 @@ func (c *FakeCluster) pushObject(ref plan.Ref, obj plan.Object) {
 		c.check(c.client.Status().Update(c.ctx, obj))
 	}
 	c.known[ref] = obj
+}
+
+// inKnownForm converts a workload back to an Unstructured if it was stored as one. The scheme then
+// lacks its Go type, so the client could not write a typed object again.
+func (c *FakeCluster) inKnownForm(ref plan.Ref, obj plan.Object) plan.Object {
+	c.t.Helper()
+	if _, isUnstructured := c.known[ref].(*unstructured.Unstructured); !isUnstructured {
+		return obj
+	}
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
+	c.check(err)
+	converted := &unstructured.Unstructured{Object: content}
+	converted.SetGroupVersionKind(schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind))
+	return converted
 }
 
 func withoutStatus(obj plan.Object) plan.Object {

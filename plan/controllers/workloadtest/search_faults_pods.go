@@ -9,6 +9,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubeplan/kubeplan/plan"
@@ -103,11 +104,22 @@ func (e *eviction) cleanUp() verdict {
 		c.Skips = r.inStatus
 		r.require(c, r.state())
 		r.history.Tell("a user deletes the failed pod")
-		r.must(r.world.writing.Delete(context.Background(), e.pod.DeepCopy()))
+		r.must(e.deletePod())
 		r.rest()
 	}
 	e.pod, r.checks.hasFailedPod = nil, false
 	return goOn
+}
+
+// deletePod deletes the evicted pod, even if the scheme of the client lacks pods.
+func (e *eviction) deletePod() error {
+	w := &e.run.world
+	err := w.writing.Delete(context.Background(), e.pod.DeepCopy())
+	if runtime.IsNotRegisteredError(err) {
+		w.store.Remove(e.pod)
+		return nil
+	}
+	return err
 }
 
 // isOrphan reports whether nobody has to replace the pod: it has no owner, and the operator has not

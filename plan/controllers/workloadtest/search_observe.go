@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"reflect"
+	"slices"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -18,6 +19,9 @@ import (
 
 // observe is called after each write, whoever does it.
 func (r *run) observe(kind schema.GroupVersionKind, before, after client.Object) {
+	if after != nil && slices.Contains(cluster.Simulated, kind) {
+		r.must(cluster.CheckGoType(after))
+	}
 	r.world.hasNews = true
 	r.world.states.Observe(before, after)
 	if kind.Kind == "Event" || kind.Kind == "Lease" {

@@ -37,6 +37,9 @@ func (s *search) reportReference(r *run) {
 			"or a field that gets its default from the CustomResourceDefinition. Set that field in the scenario."
 	case strings.Contains(r.problem.title, "no index with name"):
 		hint = "\nAdd the index of the manager to the Client, with WithIndex."
+	case isAboutScheme(r.problem.title):
+		hint = "\nCall the AddToScheme of that type's package for the scheme of the Client. " +
+			"For all built-in kinds, call clientgoscheme.AddToScheme."
 	case r.problem.isRestless && r.problem.advice == "":
 		hint = "\nSearch calls the operator after each change, and ignores its predicates. " +
 			"If a field is meant to change in each call, add it to Ignore. " +

@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
+	k8sruntime "k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
@@ -110,24 +111,43 @@ func (r *run) build(t *testing.T) {
 	r.must(r.validate())
 	ignored, err := state.ParseIgnored(r.Ignore)
 	r.must(err)
-	scheme, initial := store.Initial(*r.Client)
-	r.must(r.world.connect(scheme, r.Client, r.search.withStatus, ignored, store.Options{
-		Version: cmp.Or(r.hooks.seed, 1000), NoDefaults: r.search.noDefaults,
-		Defaulted: r.trace.noteDefaults, Written: r.observe,
-	}))
-	r.APIReader = r.world.reader
+	scheme, initial := r.readClient()
 	for _, c := range r.controllers {
 		if c.Kind, err = apiutil.GVKForObject(c.Object, scheme); err != nil {
 			r.fail("the scheme of the Client does not know the kind to reconcile: %v", err)
 		}
 		r.world.reconciled = append(r.world.reconciled, c.Kind)
 	}
+	r.must(r.world.connect(scheme, r.Client, r.search.withStatus, ignored, store.Options{
+		Version: cmp.Or(r.hooks.seed, 1000), NoDefaults: r.search.noDefaults,
+		Defaulted: r.trace.noteDefaults, Written: r.observe,
+	}))
+	r.APIReader = r.world.reader
 	r.operator.Controllers = r.controllers
 	r.checks = checks{scenario: &r.Scenario, world: &r.world, phase: &r.phase, fail: r.fail}
 	r.must(r.world.populate(runTB{t, r}, r.Images, initial))
 	r.hooks.afterBuild.call()
 	time.Sleep(time.Until(r.world.cluster.Now()))
 	r.history.ForgetPods()
+}
+
+// readClient returns the scheme and the initial objects of the scenario. It fails the run for a
+// type that the scheme lacks, since the panic of the builder would end all tests.
+func (r *run) readClient() (*k8sruntime.Scheme, []client.Object) {
+	defer func() {
+		cause := recover()
+		if err, isError := cause.(error); isError && isAboutScheme(err.Error()) {
+			r.fail("the Client cannot be built: %v", err)
+		} else if cause != nil {
+			panic(cause)
+		}
+	}()
+	return store.Initial(*r.Client)
+}
+
+// isAboutScheme reports whether an error says that a scheme lacks a Go type.
+func isAboutScheme(message string) bool {
+	return strings.Contains(message, "no kind is registered for the type")
 }
 
 func (r *run) beginPhase(edit int) {

@@ -52,7 +52,11 @@ func (w *world) connect(
 	ignored state.Ignored, options store.Options,
 ) (err error) {
 	options.Validate = w.validate
-	options.ShowsUpdates = store.ReturnsManagedFields(*template)
+	probed := cluster.PodKind
+	if !scheme.Recognizes(probed) {
+		probed = w.reconciled[0]
+	}
+	options.ShowsUpdates = store.ReturnsManagedFields(*template, probed)
 	w.store = store.New(scheme, options)
 	w.states = state.NewReader(w.store, ignored)
 	w.random = rand.New(rand.NewPCG(options.Version, 0))
@@ -69,6 +73,7 @@ func (w *world) connect(
 
 // validate returns an object as the simulation would store it.
 func (w *world) validate(before, sent client.Object) (client.Object, error) {
+	w.cluster.check(cluster.CheckGoType(sent))
 	server := &apiserver.Server{}
 	if before != nil {
 		if err := server.Load(w.cluster.forSimulation(before)); err != nil {

@@ -3,9 +3,12 @@
 package cluster
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -66,6 +70,33 @@ var builtIn = sync.OnceValue(func() *runtime.Scheme {
 
 // IsBuiltIn reports whether a kind belongs to Kubernetes.
 func IsBuiltIn(kind schema.GroupVersionKind) bool { return builtIn().Recognizes(kind) }
+
+// BuiltInKindOf returns the kind of a Go type of Kubernetes. It is empty for any other type.
+func BuiltInKindOf(obj runtime.Object) schema.GroupVersionKind {
+	kind, _ := apiutil.GVKForObject(obj, builtIn())
+	return kind
+}
+
+// CheckGoType returns an error for an Unstructured that the components cannot read. A fake client
+// stores an object in that form only if its scheme lacks the Go type.
+func CheckGoType(obj plan.Object) error {
+	if _, isUnstructured := obj.(runtime.Unstructured); !isUnstructured {
+		return nil
+	}
+	kind := obj.GetObjectKind().GroupVersionKind()
+	isOfWorkloads := kind.Group == appsv1.GroupName || kind.Group == batchv1.GroupName
+	if isOfWorkloads || !slices.Contains(Typed, kind) { // the planners accept an Unstructured
+		return nil
+	}
+	return fmt.Errorf("the simulated cluster needs the Go type of %s: %s", kind.Kind, adviceOnScheme(kind))
+}
+
+// adviceOnScheme names the function that adds a built-in kind to a scheme.
+func adviceOnScheme(kind schema.GroupVersionKind) string {
+	group, _, _ := strings.Cut(cmp.Or(kind.Group, "core"), ".")
+	return fmt.Sprintf("the scheme lacks %s%s.AddToScheme. For all built-in kinds, "+
+		"add clientgoscheme.AddToScheme to the scheme of the client", group, kind.Version)
+}
 
 // RefOf names an object without its UID.
 func RefOf(obj plan.Object) plan.Ref {

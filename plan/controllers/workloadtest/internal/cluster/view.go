@@ -94,7 +94,7 @@ func List(ctx context.Context, c client.Client, kind schema.GroupVersionKind) (o
 	var all runtime.Object = &metav1.PartialObjectMetadataList{}
 	if slices.Contains(Typed, kind) {
 		if all, err = c.Scheme().New(listKind); err != nil {
-			return nil, fmt.Errorf("%w: add clientgoscheme.AddToScheme to the scheme of the client", err)
+			return nil, fmt.Errorf("%w: %s", err, adviceOnScheme(kind))
 		}
 	}
 	all.GetObjectKind().SetGroupVersionKind(listKind)

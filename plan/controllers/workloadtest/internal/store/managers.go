@@ -4,19 +4,26 @@ import (
 	"context"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
 // ReturnsManagedFields reports whether a builder has WithReturnManagedFields. A builder has no
-// getter, so this function lets its client read a pod that has managed fields.
-func ReturnsManagedFields(builder fake.ClientBuilder) bool {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "probe", ManagedFields: make([]metav1.ManagedFieldsEntry, 1)}}
-	c := builder.WithInterceptorFuncs(interceptor.Funcs{}).WithObjectTracker(&Tracker{write: write{response: pod}}).Build()
-	return c.Get(context.Background(), client.ObjectKeyFromObject(pod), pod) == nil && len(pod.ManagedFields) > 0
+// getter, so this function lets its client read an object that has managed fields. A fake client adds
+// an unknown kind to the user's scheme, so pass one that is known, or that the operator reads.
+func ReturnsManagedFields(builder fake.ClientBuilder, kind schema.GroupVersionKind) bool {
+	probe := &unstructured.Unstructured{}
+	probe.SetGroupVersionKind(kind)
+	probe.SetName("probe")
+	probe.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "probe"}})
+	builder.WithInterceptorFuncs(interceptor.Funcs{})
+	builder.WithObjectTracker(&Tracker{write: write{response: probe}})
+	err := builder.Build().Get(context.Background(), client.ObjectKeyFromObject(probe), probe)
+	return err == nil && len(probe.GetManagedFields()) > 0
 }
 
 // hideUpdates leaves only the managed fields of applies, which are all that ExtractDeployment and

@@ -83,9 +83,13 @@ func New(scheme *runtime.Scheme, options Options) *Store {
 	}
 }
 
-// KindOf returns the kind of an object. It is empty if the scheme does not know the object.
+// KindOf returns the kind of an object. It is empty for an unknown type, which a fake client
+// refuses.
 func (s *Store) KindOf(obj runtime.Object) schema.GroupVersionKind {
-	kind, _ := apiutil.GVKForObject(obj, s.scheme) // the fake client refuses an unknown kind
+	kind, err := apiutil.GVKForObject(obj, s.scheme)
+	if err != nil { // the cluster has a Node and pods, even if the scheme lacks them
+		return cluster.BuiltInKindOf(obj)
+	}
 	return kind
 }
 

@@ -114,12 +114,23 @@ func (t *Tracker) List(
 			obj = apicalls.Copy(obj)
 			t.store.hideUpdates(obj)
 		}
+		if _, wantsUnstructured := list.(runtime.Unstructured); wantsUnstructured {
+			if obj, err = asUnstructured(obj); err != nil {
+				return nil, err
+			}
+		}
 		items = append(items, obj)
 	}
 	if t.isReversed {
 		slices.Reverse(items)
 	}
 	return list, meta.SetList(list, items)
+}
+
+// asUnstructured converts a Node or a pod of the cluster for a scheme that lacks its Go type.
+func asUnstructured(obj client.Object) (client.Object, error) {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
+	return &unstructured.Unstructured{Object: content}, err
 }
 
 func (t *Tracker) Create(_ schema.GroupVersionResource, obj runtime.Object, _ string, _ ...metav1.CreateOptions) error {
