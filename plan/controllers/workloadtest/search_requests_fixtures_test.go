@@ -3,6 +3,7 @@ package workloadtest_test
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -15,7 +16,9 @@ import (
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	quantity "k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -49,7 +52,9 @@ const (
 	webPod        = aPod + webPodSpec
 	webPods       = "selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, " + webPodSpec + "}"
 	webDeployment = aDeployment + "spec: {" + webPods + "}, "
-	dataClaim     = aClaim + "metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"
+	dataClaim     = aClaim + dataClaimFields
+
+	dataClaimFields = "metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"
 )
 
 func (m manifest) in(namespace string) *unstructured.Unstructured {
@@ -68,6 +73,8 @@ type widget struct {
 	Spec struct {
 		Image string `json:"image"`
 		Size  int32  `json:"size"`
+
+		Memory quantity.Quantity `json:"memory,omitzero"`
 	} `json:"spec"`
 	Status struct {
 		Phase      string             `json:"phase,omitempty"`
@@ -78,6 +85,7 @@ type widget struct {
 func (w *widget) DeepCopyObject() runtime.Object {
 	clone := *w
 	w.DeepCopyInto(&clone.ObjectMeta)
+	clone.Spec.Memory = w.Spec.Memory.DeepCopy()
 	clone.Status.Conditions = slices.Clone(w.Status.Conditions)
 	return &clone
 }
@@ -153,6 +161,16 @@ func creates(m manifest, opts ...client.CreateOption) step {
 	return func(c *caller) error { return c.client.Create(c.ctx, c.object(m), opts...) }
 }
 
+// createsDependent creates an object that the last response controls.
+func createsDependent(m manifest) step {
+	return func(c *caller) error {
+		owner := metav1.NewControllerRef(&c.response, c.response.GroupVersionKind())
+		obj := c.object(m)
+		obj.SetOwnerReferences([]metav1.OwnerReference{*owner})
+		return c.client.Create(c.ctx, obj)
+	}
+}
+
 func createsResponse(c *caller) error { return c.client.Create(c.ctx, &c.response) }
 
 func updates(m manifest, opts ...client.UpdateOption) step {
@@ -178,6 +196,25 @@ func applies(m manifest, opts ...client.ApplyOption) step {
 	opts = append([]client.ApplyOption{fieldOwner, client.ForceOwnership}, opts...)
 	return func(c *caller) error {
 		return c.client.Apply(c.ctx, client.ApplyConfigurationFromUnstructured(c.object(m)), opts...)
+	}
+}
+
+func appliesWithoutForce(m manifest) step {
+	return func(c *caller) error {
+		return c.client.Apply(c.ctx, client.ApplyConfigurationFromUnstructured(c.object(m)), fieldOwner)
+	}
+}
+
+// patchesIfUnchanged sends a JSON patch that tests a field of the metadata of the last response.
+func patchesIfUnchanged(field string) step {
+	return func(c *caller) error {
+		value, _, _ := unstructured.NestedFieldNoCopy(c.response.Object, "metadata", field)
+		patch, err := json.Marshal([]map[string]any{
+			{"op": "test", "path": "/metadata/" + field, "value": value},
+			{"op": "add", "path": "/metadata/annotations", "value": map[string]string{"tested": field}},
+		})
+		utilruntime.Must(err)
+		return c.client.Patch(c.ctx, &c.response, client.RawPatch(types.JSONPatchType, patch))
 	}
 }
 
@@ -326,6 +363,16 @@ func ifMissing(m manifest, then ...step) step {
 	}
 }
 
+// untilReady runs steps while the widget has no phase, and then gives it one.
+func untilReady(first ...step) step {
+	return ifExists(aWidget, func(c *caller) error {
+		if _, isReady, _ := unstructured.NestedString(c.response.Object, "status", "phase"); isReady {
+			return nil
+		}
+		return append(steps(first), patchesStatus(aWidget+"status: {phase: Ready}")).run(c)
+	})
+}
+
 // changesNothing expects that a later request has the same response as the last request.
 func changesNothing(request step) step {
 	return func(c *caller) error {
@@ -363,6 +410,25 @@ func sees(path, value string) step {
 		}
 		return nil
 	}
+}
+
+// seesSpecOf expects that the last response has each field of the spec of a manifest.
+func seesSpecOf(m manifest) step {
+	return func(c *caller) error {
+		if !equality.Semantic.DeepDerivative(m.in(c.namespace).Object["spec"], c.response.Object["spec"]) {
+			return errors.New("the spec differs from the manifest")
+		}
+		return nil
+	}
+}
+
+// seesOwnManager expects that the operator manages a field of the last response.
+func seesOwnManager(c *caller) error {
+	isOwn := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == string(fieldOwner) }
+	if !slices.ContainsFunc(c.response.GetManagedFields(), isOwn) {
+		return errors.New("the object belongs to somebody else")
+	}
+	return nil
 }
 
 func seesUID(c *caller) error {

@@ -3,6 +3,7 @@ package workloadtest_test
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -25,7 +26,19 @@ type requestCase struct {
 	reconcile    steps
 	want         steps // at the end
 	isLocked     bool  // a write has a resourceVersion, so Search has to inject a conflict
+
+	limit string // a part of the false report, if the comment of Search lists the case as a limit
 }
+
+// Parts of the limits of Search, and of their advice.
+const (
+	// typedFinalizer is what a Go type sends if only its finalizer is set, and it has omitempty.
+	typedFinalizer = aWidget + "metadata: {finalizers: [example.com/a]}, spec: {}"
+	backupLabel    = aSecret + "metadata: {labels: {backup: daily}}"
+	backupOwner    = client.FieldOwner("backup")
+	setWithKind    = aStatefulSet + "spec: {" + webPods + ", volumeClaimTemplates: [{" + dataClaim + "}]}"
+	setWithoutKind = aStatefulSet + "spec: {" + webPods + ", volumeClaimTemplates: [{" + dataClaimFields + "}]}"
+)
 
 var requestCases = map[string]requestCase{
 	// Server-side apply
@@ -294,6 +307,74 @@ var requestCases = map[string]requestCase{
 		reconcile: steps{keepsKinds},
 	},
 
+	// Limits of Search, each with its advice
+	"limit: remove a typed finalizer without a spec": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{untilReady(applies(typedFinalizer)), applies(aWidget)},
+		want:      steps{reads(aWidget), sees("spec.image", "old")},
+		limit:     "spec.image is ",
+	},
+	"advice: remove a typed finalizer with an empty spec": {
+		stored:    []manifest{oldWidget},
+		reconcile: steps{untilReady(applies(typedFinalizer)), applies(aWidget + "spec: {}")},
+		want:      steps{reads(aWidget), sees("spec.image", "old"), sees("metadata.finalizers", "null")},
+	},
+	"limit: share a quantity that is not canonical": {
+		stored:    []manifest{aWidget + "spec: {memory: 1024Mi}"},
+		reconcile: steps{appliesWithoutForce(aWidget + "spec: {memory: 1024Mi}")},
+		limit:     "conflict",
+	},
+	"advice: share a canonical quantity": {
+		stored:    []manifest{aWidget + "spec: {memory: 1Gi}"},
+		reconcile: steps{appliesWithoutForce(aWidget + "spec: {memory: 1Gi}")},
+	},
+	"advice: force a quantity": {
+		stored:    []manifest{aWidget + "spec: {memory: 1024Mi}"},
+		reconcile: steps{applies(aWidget + "spec: {memory: 1024Mi}")},
+	},
+	"limit: look for the manager of a create": {
+		reconcile: steps{
+			ifMissing(aSecret, creates(aSecret+"type: Opaque", fieldOwner)),
+			applies(backupLabel, backupOwner), seesOwnManager,
+		},
+		limit: "the object belongs to somebody else",
+	},
+	"advice: look for a label": {
+		reconcile: steps{
+			ifMissing(aSecret, creates(aSecret+"metadata: {labels: {owner: db}}", fieldOwner)),
+			applies(backupLabel, backupOwner), sees("metadata.labels.owner", "db"),
+		},
+	},
+	"advice: look for an owner reference": {
+		stored: []manifest{oldWidget},
+		reconcile: steps{
+			ifMissing(aSecret, reads(aWidget), createsDependent(aSecret)),
+			applies(backupLabel, backupOwner), sees("metadata.ownerReferences[0].kind", "Widget"),
+		},
+	},
+	"advice: look for the manager of an apply": {
+		reconcile: steps{applies(aSecret + "type: Opaque"), applies(backupLabel, backupOwner), seesOwnManager},
+	},
+	"limit: compare a claim template with its kind": {
+		reconcile: steps{ifMissing(aStatefulSet, creates(setWithKind)), reads(aStatefulSet), seesSpecOf(setWithKind)},
+		limit:     "the spec differs from the manifest",
+	},
+	"advice: compare a claim template without its kind": {
+		reconcile: steps{ifMissing(aStatefulSet, creates(setWithoutKind)), reads(aStatefulSet), seesSpecOf(setWithoutKind)},
+	},
+	"limit: a JSON patch tests the managed fields": {
+		reconcile: steps{applies(aSecret + "type: Opaque"), patches(backupLabel), patchesIfUnchanged("managedFields")},
+		limit:     "/metadata/managedFields",
+	},
+	"advice: a JSON patch tests the resourceVersion": {
+		reconcile: steps{applies(aSecret + "type: Opaque"), patches(backupLabel), patchesIfUnchanged("resourceVersion")},
+		want:      steps{reads(aSecret), sees("metadata.annotations.tested", "resourceVersion")},
+	},
+	"limit: a Secret has no generation": {
+		reconcile: steps{applies(aSecret + "type: Opaque"), sees("metadata.generation", "null")},
+		limit:     "metadata.generation is 1",
+	},
+
 	// Interceptors
 	"an interceptor applies a changed copy": {
 		stored:       []manifest{oldWidget},
@@ -332,12 +413,12 @@ var requestCases = map[string]requestCase{
 	},
 }
 
-// Search reports nothing for these operators, also if a response is lost.
+// Search reports nothing for these operators, also if a response is lost, apart from its limits.
 func TestSearchRequests(t *testing.T) {
 	for name, tt := range requestCases {
 		t.Run(name, func(t *testing.T) {
 			scheme, hadConflict := schemeWithWidget(), false
-			workloadtest.Search(t, func(s *scenario) {
+			_, report := workloadtest.FindFaults(t, func(s *scenario) {
 				searchWith(s, func(ctx context.Context, c client.Client) error {
 					err := tt.reconcile.run(&caller{ctx: ctx, client: c, reader: s.APIReader, namespace: "default"})
 					hadConflict = hadConflict || apierrors.IsConflict(err)
@@ -351,6 +432,9 @@ func TestSearchRequests(t *testing.T) {
 					return tt.want.run(&caller{ctx: ctx, reader: c, namespace: "default"})
 				}
 			})
+			if !strings.Contains(report, tt.limit) || tt.limit == "" && report != "" {
+				t.Errorf("want %q in the report:\n%s", tt.limit, report)
+			}
 			if tt.isLocked && !hadConflict {
 				t.Error("no run has a conflict")
 			}

@@ -17,7 +17,7 @@ spec:
         properties:
           spec:
             type: object
-            properties: {image: {type: string}, size: {type: integer}}
+            properties: {image: {type: string}, size: {type: integer}, memory: {type: string}}
           status:
             type: object
             properties:
