@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/plan/controllers/testenv"
 	"github.com/kubeplan/kubeplan/plan/controllers/workloadtest"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // envtestCase is one test on a shared API server.
@@ -36,6 +37,8 @@ func TestWaitsInEnvtest(t *testing.T) {
 		"surplus pod":      testSurplusPod,
 		"refused status":   testRefusedStatus,
 		"half a deletion":  testHalfADeletion,
+		"unserved owner":   testUnservedOwner,
+		"stopping pod":     testStoppingPod,
 	} {
 		t.Run(name, func(t *testing.T) { test(envtestCase{t, server, cluster.For(t)}) })
 	}
@@ -238,4 +241,30 @@ func testHalfADeletion(e envtestCase) {
 	if !isGone(e.T, c, pod) {
 		e.Error("the pod still exists")
 	}
+}
+
+// The garbage collector never deletes a workload whose owner has a kind that is not served. So
+// RolledOut does not wait for that.
+func testUnservedOwner(e envtestCase) {
+	c, d := e.server.Client, deployment(1, "web")
+	d.OwnerReferences = []metav1.OwnerReference{{APIVersion: "other.example.com/v1", Kind: "Release", Name: "web", UID: "1234"}}
+	e.create(d)
+	log := &logged{TB: e}
+	e.cluster.For(log).RolledOut(d)
+	log.expectLine("")
+	get(e, c, d)
+}
+
+// The package comment says how a test sees a pod that has restarted, and is terminating.
+func testStoppingPod(e envtestCase) {
+	c, ds := e.server.Client, allStrategies()["DaemonSet RollingUpdate"]
+	e.create(ds)
+	e.cluster.Image("web", workloadtest.Behavior{Stop: 20 * time.Second})
+	e.cluster.RolledOut(ds)
+	e.cluster.Finish(e.firstPod(), 1)
+	e.cluster.RolledOut(ds)
+	edit := client.MergeFrom(ds.DeepCopyObject().(client.Object))
+	workloads.Template(ds).Spec.Containers[0].Image = "web:2"
+	check(e, c.Patch(e.Context(), ds, edit))
+	eventually(e.T, c, func() bool { return e.firstPod().DeletionTimestamp != nil })
 }

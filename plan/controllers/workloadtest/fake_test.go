@@ -162,6 +162,31 @@ func TestWhyGone(t *testing.T) {
 	}
 }
 
+// The package comment says how a test sees a pod that has restarted, and is terminating.
+func TestFakeShowsStoppingPodWithFinalizer(t *testing.T) {
+	for _, finalizers := range [][]string{nil, {"example.com/hold"}} {
+		set := smallSet("web")
+		set.Spec.Replicas = new(int32(1))
+		set.Spec.Template.Finalizers = finalizers
+		c := fake.NewClientBuilder().WithObjects(set).Build()
+		cluster := workloadtest.Fake(t, c)
+		cluster.Image("db:1", workloadtest.Behavior{Stop: 20 * time.Second})
+		cluster.RolledOut(set)
+		var pods corev1.PodList
+		check(t, c.List(t.Context(), &pods))
+		cluster.Finish(&pods.Items[0], 1)
+		cluster.RolledOut(set)
+		get(t, c, set).Spec.Template.Spec.Containers[0].Image = "db:2"
+		check(t, c.Update(t.Context(), set))
+		cluster.Advance(time.Second)
+		check(t, c.List(t.Context(), &pods))
+		isShown := len(pods.Items) == 1 && pods.Items[0].DeletionTimestamp != nil
+		if isShown != (finalizers != nil) {
+			t.Errorf("with the finalizers %v, the pods are %s", finalizers, podsOf(t, c))
+		}
+	}
+}
+
 // Settle never starts the run of a CronJob, even if something else takes long.
 func TestCronJob(t *testing.T) {
 	c := fake.NewClientBuilder().WithObjects(cronJob("* * * * *"), deployment(1, "slow")).Build()
