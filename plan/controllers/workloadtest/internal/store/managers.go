@@ -13,8 +13,8 @@ import (
 )
 
 // ReturnsManagedFields reports whether a builder has WithReturnManagedFields. A builder has no
-// getter, so this function lets its client read an object that has managed fields. A fake client adds
-// an unknown kind to the user's scheme, so pass one that is known, or that the operator reads.
+// getter, so this function lets its client read an object that has managed fields. A fake client
+// adds an unknown kind to the user's scheme, so pass one that is known, or that the operator reads.
 func ReturnsManagedFields(builder fake.ClientBuilder, kind schema.GroupVersionKind) bool {
 	probe := &unstructured.Unstructured{}
 	probe.SetGroupVersionKind(kind)
