@@ -35,16 +35,10 @@ func TestRefusedAdoptionOfTheStableReplicaSet(t *testing.T) {
 			s := begin(t, 3, 4, partition)
 			stable := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0].Name
 			s.image("v2", 5*minute)
-			s.must(s.Delete(plan.RefTo(s.web()), metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
-			s.Advance(minute)
-			clear(s.created)
+			s.orphanAll()
 
 			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: stable, Times: test.refusals, Answer: apiserver.OverQuota})
-			d := web(4)
-			d.UID, d.ResourceVersion, d.Spec.Template = "", "", template(test.image)
-			d.Annotations = map[string]string{workloads.PolicyAnnotation: test.policy}
-			_, err := s.Create(d)
-			s.must(err)
+			s.createAgain(test.image, test.policy)
 			s.Advance(30 * minute)
 			s.has(test.pods)
 			s.expect("new pods", tell(s.created), test.created)
@@ -54,6 +48,35 @@ func TestRefusedAdoptionOfTheStableReplicaSet(t *testing.T) {
 			s.expect("a Warning names the refusal", fmt.Sprint(warns), fmt.Sprint(test.warns))
 		})
 	}
+}
+
+// The wait can last long, and the pods of the canary can fail meanwhile.
+func TestStatusWhileTheAdoptionIsRefused(t *testing.T) {
+	s := begin(t, 3, 4, "{partition: 75%}")
+	stable := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0].Name
+	s.image("v2", 5*minute)
+	s.orphanAll()
+	s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: stable, Answer: apiserver.OverQuota})
+	s.createAgain("v2", "{partition: 75%}")
+	s.Advance(minute)
+	if d := s.web(); d.Status.ObservedGeneration != d.Generation || d.Status.AvailableReplicas != 1 {
+		t.Errorf("the status does not report the one pod of the canary: %+v", d.Status)
+	}
+}
+
+// orphanAll deletes the Deployment with --cascade=orphan.
+func (s *simulation) orphanAll() {
+	s.must(s.Delete(plan.RefTo(s.web()), metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
+	s.Advance(minute)
+	clear(s.created)
+}
+
+func (s *simulation) createAgain(image, policy string) {
+	d := web(4)
+	d.UID, d.ResourceVersion, d.Spec.Template = "", "", template(image)
+	d.Annotations = map[string]string{workloads.PolicyAnnotation: policy}
+	_, err := s.Create(d)
+	s.must(err)
 }
 
 // A refused orphan does not stop a Deployment that has no use for it.
