@@ -17,10 +17,7 @@ func createNewReplicaSet(
 	d deployment, sets replicaSets, goal target, observed Observed,
 ) (next plan.Result, collisionCount *int32) {
 	hashOf := templates.Hashes(&d.Spec.Template)
-	nameOf := func(collisionCount *int32) string {
-		hash := hashOf(collisionCount)
-		return d.Name[:min(len(d.Name), validation.DNS1123SubdomainMaxLength-len(hash)-1)] + "-" + hash
-	}
+	nameOf := func(collisionCount *int32) string { return replicaSetName(d, hashOf(collisionCount)) }
 	name, collisionCount := revisions.FreeName(nameOf, observed.ReplicaSets, observed.Undone, d.Status.CollisionCount)
 
 	rs := newReplicaSet(d, name, hashOf(collisionCount))
@@ -37,6 +34,11 @@ func createNewReplicaSet(
 		Actions: []plan.Action{plan.Create{Object: rs, Events: events}},
 		Events:  speccheck.IgnoredScheduling(d.Spec),
 	}, collisionCount
+}
+
+func replicaSetName(d deployment, hash string) string {
+	room := max(0, validation.DNS1123SubdomainMaxLength-len(hash)-1)
+	return d.Name[:min(len(d.Name), room)] + "-" + hash
 }
 
 // newReplicaSet returns the ReplicaSet of the current template. The hash is in its selector and in

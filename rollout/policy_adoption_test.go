@@ -13,6 +13,7 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/sim/components"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -46,6 +47,44 @@ func TestRefusedAdoptionOfTheStableReplicaSet(t *testing.T) {
 				return e.Reason == "FailedUpdate" && strings.HasSuffix(e.Message, "exceeded quota")
 			})
 			s.expect("a Warning names the refusal", fmt.Sprint(warns), fmt.Sprint(test.warns))
+		})
+	}
+}
+
+// No rollout is in progress when the Deployment is deleted, so no record names the stable ReplicaSet.
+func TestRefusedAdoptionBeforeACanary(t *testing.T) {
+	const partition = "{partition: 75%}"
+	for name, test := range map[string]struct {
+		before, after, policy string
+		otherName             bool
+		created               string
+	}{
+		"a new template waits":    {before: "v1", after: "v2", policy: partition},
+		"without the policy":      {before: "v1", after: "v2", created: "v2:4"},
+		"the same template":       {before: "v1", after: "v1", policy: partition, created: "v1:4"},
+		"a repair does not wait":  {before: "bad", after: "v2", policy: partition, created: "v2:4"},
+		"another one has left it": {before: "v1", after: "v2", policy: partition, otherName: true, created: "v2:4"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := emptySimulation(t, 3, nil)
+			s.SetImage("bad", components.Behavior{Missing: true})
+			s.begin(4, "", func(d *appsv1.Deployment) { d.Spec.Template = template(test.before) })
+			s.orphanAll()
+			orphan := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0]
+			if test.otherName { // its name no longer consists of "web" and its hash
+				orphan.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "other"
+				_, err := s.Update(orphan)
+				s.must(err)
+			}
+			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: orphan.Name, Answer: apiserver.OverQuota})
+			s.createAgain(test.after, test.policy)
+			s.Advance(30 * minute)
+			s.expect("new pods", tell(s.created), test.created)
+			if test.created == "" {
+				s.ClearFaults()
+				s.Advance(30 * minute)
+				s.has("v1:3 v2:1")
+			}
 		})
 	}
 }

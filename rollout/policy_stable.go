@@ -59,8 +59,8 @@ func needsStable(policy Policy) bool {
 	return policy.AbortOnDeadline || policy.Partition != intstr.IntOrString{}
 }
 
-// isStableOrphaned reports whether the record of an unfinished rollout names an orphan as stable, as
-// after a restore. That ReplicaSet must not count as deleted, or the canary would get all pods.
+// isStableOrphaned reports whether a rollout needs a stable ReplicaSet that is an orphan, as after
+// a restore. That ReplicaSet must not count as deleted, or the canary would get all pods.
 func isStableOrphaned(d deployment, sets replicaSets, policy Policy) bool {
 	if !needsStable(policy) || len(sets.orphans) == 0 {
 		return false
@@ -70,9 +70,20 @@ func isStableOrphaned(d deployment, sets replicaSets, policy Policy) bool {
 		history = slices.Concat(history, sets.orphans)
 	}
 	latest := slices.MaxFunc(history, oldestRevisionFirst)
-	stable := recordOf(latest).Stable
-	return stable != "" && !isRolledOut(d, sets, latest, policy) &&
-		slices.ContainsFunc(sets.orphans, func(rs *appsv1.ReplicaSet) bool { return rs.Name == stable })
+	rec := recordOf(latest)
+	if rec.Revision == 0 { // no rollout was in progress
+		return slices.Contains(sets.orphans, latest) && isWorkingPredecessor(d, latest)
+	}
+	isStable := func(rs *appsv1.ReplicaSet) bool { return rs.Name == rec.Stable }
+	return !rec.isFirst() && !isRolledOut(d, sets, latest, policy) && slices.ContainsFunc(sets.orphans, isStable)
+}
+
+// isWorkingPredecessor reports whether an orphan runs another template for an earlier Deployment of
+// the same name. A wait for a foreign or a broken orphan could leave the application without pods.
+func isWorkingPredecessor(d deployment, orphan *appsv1.ReplicaSet) bool {
+	hasOurName := orphan.Name == replicaSetName(d, orphan.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
+	withTemplate, _ := splitByTemplate(d.Deployment, []*appsv1.ReplicaSet{orphan})
+	return hasOurName && withTemplate == nil && orphan.Status.AvailableReplicas > 0
 }
 
 // findStable returns the record of the current rollout, and the stable ReplicaSet. In a rollback to
