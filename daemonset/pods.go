@@ -23,7 +23,8 @@ func NewPod(ds *appsv1.DaemonSet, node string) *corev1.Pod {
 // NodeOf returns the node that a pod runs on, or that it was made for. Otherwise it returns "".
 //
 // A new daemon pod has no spec.nodeName yet. Its required node affinity names one node, and a host
-// without a scheduler has to bind the pod to that node.
+// without a scheduler has to bind the pod to that node. If the terms of another pod's affinity name
+// several nodes, NodeOf returns the first, as the DaemonSet controller of Kubernetes does.
 func NodeOf(pod *corev1.Pod) string {
 	if pod == nil {
 		return ""
