@@ -75,6 +75,10 @@ func TestDeviceOfAnotherNamespace(t *testing.T) {
 		"spec: {driver: gpu, allNodes: true, pool: {name: rack}, devices: [{name: b}]}")
 	needsExtendedResource := deployment("", "resources: {limits: {deviceclass.resource.kubernetes.io/gpu: 1}},")
 	needsExtendedResource = strings.Replace(needsExtendedResource, "replicas: 2", "replicas: 1", 1)
+	withResult := func(old, result string) string { return strings.Replace(claim, old, result, 1) + withStatus }
+	monitor := object("resource.k8s.io/v1", "ResourceClaimTemplate", "name: monitor, namespace: shop",
+		"spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu, adminAccess: true}}]}}}")
+	watchesGPU := strings.Replace(needsGPU, "TemplateName: gpu", "TemplateName: monitor", 1)
 
 	for _, test := range []struct {
 		name, saved, change string
@@ -86,6 +90,10 @@ func TestDeviceOfAnotherNamespace(t *testing.T) {
 		{name: "a claim has outlived its template", saved: claim + withStatus, change: needsGPU, isHeld: true},
 		{name: "only the template shows the need", saved: claim + fromTemplate + template, change: needsGPU, isHeld: true},
 		{name: "the change requests an extended resource", saved: claim + pod, change: needsExtendedResource, isHeld: true},
+		{name: "the other pod only watches", saved: withResult("device: a", "device: a, adminAccess: true"), change: needsGPU},
+		{name: "the other pod has a share", saved: withResult("device: a", "device: a, shareID: one"), change: needsGPU},
+		{name: "the other pod has a device of another driver", saved: withResult("driver: gpu", "driver: nic"), change: needsGPU},
+		{name: "the change only watches", saved: claim + withStatus + monitor, change: watchesGPU},
 		{name: "the pod of a claim is unknown", saved: claim, change: needsGPU, isNamed: true},
 		{name: "the claim of a pod is unknown", saved: pod + unusedClaim, change: needsGPU, isNamed: true},
 		{name: "nodes share a device", saved: claim + pod + onAllNodes, change: needsGPU, isNamed: true},

@@ -106,6 +106,8 @@
 //   - Devices: CEL selectors (the report warns), constraints, taints and sharing. In a live
 //     cluster, only the ResourceClaims in the namespaces of the change are read. A device counts
 //     as taken only on the node of the pod that holds it. The report says if it may miss a holder.
+//     A share of a device counts as the whole device. It does not count at all if a pod of another
+//     namespace has claimed it through a template.
 //   - Admission: quotas for ResourceClaims, exemptions from Pod Security, and webhooks for
 //     evictions. Other webhooks and admission policies need a dry run.
 //   - Traffic: Services without a selector, IP families, traffic policies, and the delay of proxies

@@ -33,6 +33,8 @@ const (
 type deviceClaim struct {
 	shared   string                          // namespace and name of a claim that pods share
 	requests [][]resourcev1.DeviceSubRequest // for each request its alternatives
+	watches  []resourcev1.DeviceSubRequest   // the requests with adminAccess, which take no device
+	result   *resourcev1.AllocationResult    // of a claim that was made from a template
 }
 
 func newDeviceClaim(shared string, spec *resourcev1.ResourceClaimSpec) deviceClaim {
@@ -41,6 +43,10 @@ func newDeviceClaim(shared string, spec *resourcev1.ResourceClaimSpec) deviceCla
 		alternatives := request.FirstAvailable
 		if r := request.Exactly; r != nil {
 			alternatives = []resourcev1.DeviceSubRequest{{DeviceClassName: r.DeviceClassName, AllocationMode: r.AllocationMode, Count: r.Count, Selectors: r.Selectors}}
+			if generic.Deref(r.AdminAccess, false) {
+				claim.watches = append(claim.watches, alternatives...)
+				continue
+			}
 		}
 		claim.requests = append(claim.requests, alternatives)
 	}
@@ -63,7 +69,9 @@ func (c *Cluster) deviceClaims(pod *corev1.Pod) (claims []deviceClaim, missing [
 				lacks("ResourceClaim", name, fmt.Sprintf("resourceclaim.resource.k8s.io %q not found", name))
 			}
 		} else if claim := c.generatedClaim(pod, ref.Name); claim != nil { // its template may be unread, or gone
-			claims = append(claims, newDeviceClaim("", &claim.Spec))
+			generated := newDeviceClaim("", &claim.Spec)
+			generated.result = claim.Status.Allocation
+			claims = append(claims, generated)
 		} else if name := generic.Deref(ref.ResourceClaimTemplateName, ""); name != "" {
 			if template := Find[*resourcev1.ResourceClaimTemplate](c, pod.Namespace, name); template != nil {
 				claims = append(claims, newDeviceClaim("", &template.Spec.Spec))
@@ -131,6 +139,9 @@ func devices(f *Fit) filter {
 		free, users := c.devicesOn(n), []plan.Object(nil)
 		for _, r := range n.pods {
 			if own, _ := c.deviceClaims(r.Pod); len(own)+len(c.extendedClaims(r.requests, n)) > 0 {
+				if r.Namespace != f.pod.Namespace {
+					own = free.takeAllocated(own)
+				}
 				free.allocate(append(own, c.extendedClaims(r.requests, n)...))
 				users = append(users, r.Pod)
 			}
@@ -168,6 +179,7 @@ func (f *Fit) stayWithClaim(name string) filter {
 type freeDevices struct {
 	cluster   *Cluster
 	drivers   []string // one for each device
+	present   []string // the same, with the devices that are taken
 	allocated []string // shared claims
 }
 
@@ -184,7 +196,26 @@ func (c *Cluster) devicesOn(n *node) *freeDevices {
 			}
 		}
 	}
+	free.present = slices.Clone(free.drivers)
 	return free
+}
+
+// takeAllocated takes the devices that some claims are known to hold, and returns the other claims.
+// A request only allows a guess, because its class may be unread, and selectors are not evaluated.
+func (free *freeDevices) takeAllocated(claims []deviceClaim) (others []deviceClaim) {
+	for _, claim := range claims {
+		if claim.result == nil {
+			others = append(others, claim)
+			continue
+		}
+		for _, device := range claim.result.Devices.Results {
+			isExclusive := !generic.Deref(device.AdminAccess, false) && device.ShareID == nil
+			if at := slices.Index(free.drivers, device.Driver); at >= 0 && isExclusive {
+				free.drivers = slices.Delete(free.drivers, at, at+1)
+			}
+		}
+	}
+	return others
 }
 
 // allocate takes the devices for some claims, and reports whether there were enough.
@@ -194,6 +225,11 @@ func (free *freeDevices) allocate(claims []deviceClaim) bool {
 			continue
 		}
 		free.allocated = append(free.allocated, claim.shared)
+		for _, watched := range claim.watches {
+			if whole := (freeDevices{cluster: free.cluster, drivers: free.present}); !whole.take(watched) {
+				return false
+			}
+		}
 		for _, alternatives := range claim.requests {
 			if !slices.ContainsFunc(alternatives, free.take) {
 				return false
@@ -241,7 +277,7 @@ func (c *Cluster) driverOf(name string) (driver string, isAll bool) {
 }
 
 func (c *Cluster) hasSelectors(claim deviceClaim) bool {
-	return slices.ContainsFunc(slices.Concat(claim.requests...), func(wanted resourcev1.DeviceSubRequest) bool {
+	return slices.ContainsFunc(append(slices.Concat(claim.requests...), claim.watches...), func(wanted resourcev1.DeviceSubRequest) bool {
 		_, isAll := c.driverOf(wanted.DeviceClassName)
 		return !isAll || len(wanted.Selectors) > 0
 	})
