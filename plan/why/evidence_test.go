@@ -163,6 +163,18 @@ func evidenceCases() map[string]evidenceCase {
 			},
 			says: "^Stuck: .*anti-affinity",
 		},
+		"the avoided pods are in another namespace": {
+			objects: []string{one, avoided(ofPod, strings.Replace(avoidsWeb, "web}}", "db}}, namespaces: [data]", 1)), deleted(2), host},
+			says:    "^Stuck: pod anti-affinity excludes .* app=db",
+		},
+		"avoided pods are left, and pods that were not read fill some nodes": {
+			objects: []string{
+				three, ready, podYAML("web-ccccc", "n2", 3, readyFor(3, "")), deleted(2),
+				strings.Replace(avoided(ofPod+", 1 Insufficient cpu, 1 Insufficient memory", avoidsWeb), "0/1", "0/3", 1),
+				host, nodeYAML("n2", "host: n2", ""), nodeYAML("n3", "host: n3", ""),
+			},
+			says: "^Stuck: pod anti-affinity allows one pod per host",
+		},
 		"an avoided pod is left": {
 			objects: []string{two, ready, avoided(ofPod, avoidsWeb), deleted(2), host},
 			says:    "^Stuck: pod anti-affinity allows one pod per host",

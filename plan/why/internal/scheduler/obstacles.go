@@ -281,6 +281,9 @@ func (p pendingPod) lacksConflict(o obstacle) bool {
 	if o.blocker() != nil || lacksOwnPods || !p.Cluster.Lists("Pod", p.Namespace) {
 		return false
 	}
+	if o.rule == scheduling.PodAntiAffinity && p.avoidsOtherNamespace() { // its pods are seldom read
+		return false
+	}
 	conflicts := func(other *corev1.Pod) bool {
 		isPlaced := other.Spec.NodeName != "" && !pods.IsFinished(other)
 		if o.rule == scheduling.AntiAffinityOfOthers {
@@ -288,7 +291,20 @@ func (p pendingPod) lacksConflict(o obstacle) bool {
 		}
 		return isPlaced && avoids(p.Pod, other)
 	}
-	return len(p.fit.Nodes()) > 0 || !slices.ContainsFunc(objects.List[*corev1.Pod](p.Cluster, ""), conflicts)
+	// A node can also seem free because the pods that fill it were not read.
+	excluded := generic.Filter(p.candidates(), func(c candidate) bool { return c.breaks(o.rule) })
+	hasFreedNode := len(p.fit.Nodes()) > 0 && len(excluded) < o.count
+	return hasFreedNode || !slices.ContainsFunc(objects.List[*corev1.Pod](p.Cluster, ""), conflicts)
+}
+
+// avoidsOtherNamespace reports whether the anti-affinity of the pod is about other workloads in
+// other namespaces.
+func (p pendingPod) avoidsOtherNamespace() bool {
+	_, apart := objects.RequiredTerms(&p.Spec)
+	return slices.ContainsFunc(apart, func(term corev1.PodAffinityTerm) bool {
+		namesOther := slices.ContainsFunc(term.Namespaces, func(name string) bool { return name != p.Namespace })
+		return (namesOther || term.NamespaceSelector != nil) && !objects.Selects(term.LabelSelector, p.Labels)
+	})
 }
 
 // schedulerRetry is how long an unschedulable pod may wait for its next attempt. The scheduler
