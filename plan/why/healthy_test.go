@@ -304,3 +304,14 @@ func TestHealthyWorkloads(t *testing.T) {
 		})
 	}
 }
+
+// The pods that wait for the first pod of a StatefulSet do not excuse its losses.
+func TestFirstOrdinalIsReplacedOften(t *testing.T) {
+	all := append(startingPods("StatefulSet", 8, "web-0"), ordinalCreated("web-0", 6, 0.2))
+	for i := 1; i < 8; i++ {
+		all = append(all, ordinalCreated(fmt.Sprint("web-", i), 1, 4))
+	}
+	if answer := answerOf(evidenceCase{objects: all}.explain(t)); answer.State != Stuck {
+		t.Errorf("want Stuck, got:\n%s", answer)
+	}
+}
