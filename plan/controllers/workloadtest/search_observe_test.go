@@ -24,6 +24,8 @@ type family struct {
 	status func(gadget *unstructured.Unstructured) fields
 	// The parent reports the replicas when this is true. If it is nil, the parent reports nothing.
 	isDone       func(replicas string, gadget *unstructured.Unstructured) bool
+	childPeriod  time.Duration // the RequeueAfter of the child
+	recordsSyncs bool          // the parent also reports which generation the child has observed
 	requeueAfter time.Duration // of the parent
 	isChildFirst bool          // in the order of the controllers
 	ignore       []string
@@ -41,6 +43,10 @@ func (f family) parent(c client.Client) reconcile.Reconciler {
 			return err
 		}
 		cr.Data["done"] = replicas
+		if f.recordsSyncs {
+			observed, _, _ := unstructured.NestedInt64(gadget.Object, "status", "observedGeneration")
+			cr.Data["observed"] = fmt.Sprint(observed)
+		}
 		return c.Update(ctx, cr)
 	}).operator(c)
 	return reconcile.Func(func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
@@ -58,7 +64,10 @@ func (f family) child(c client.Client) reconcile.Reconciler {
 			return reconcile.Result{}, client.IgnoreNotFound(err)
 		}
 		gadget.Object["status"] = f.status(gadget)
-		return reconcile.Result{}, c.Status().Update(ctx, gadget)
+		if err := c.Status().Update(ctx, gadget); err != nil {
+			return reconcile.Result{}, err
+		}
+		return reconcile.Result{RequeueAfter: f.childPeriod}, nil
 	})
 }
 
@@ -148,6 +157,33 @@ func TestSearchRestsDespiteGenerations(t *testing.T) {
 			setUp: family{spec: countsCalls, status: observes, ignore: []string{"Gadget .spec.calls"}}.scenario(nil),
 		},
 		"an observedGeneration that counts calls": {setUp: family{spec: copiesReplicas, status: countsObservations}.scenario(nil)},
+	})
+}
+
+// Every ten minutes, the parent stamps a time into its child. It changes something visible only in
+// the call that the new observedGeneration wakes, and that is still work on a schedule.
+func TestSearchFindsAScheduleBehindAGeneration(t *testing.T) {
+	skipIfShort(t)
+	const period = 10 * time.Minute
+	syncs := family{
+		spec: func(replicas string, old fields) fields {
+			syncedAt, _ := old["syncedAt"].(string)
+			if last, _ := time.Parse(time.RFC3339, syncedAt); time.Since(last) >= period {
+				syncedAt = time.Now().Format(time.RFC3339)
+			}
+			return fields{"replicas": replicas, "syncedAt": syncedAt}
+		},
+		status:       observes,
+		isDone:       func(string, *unstructured.Unstructured) bool { return true },
+		recordsSyncs: true,
+		requeueAfter: period,
+		childPeriod:  period,
+	}
+	testCases(t, map[string]searchCase{
+		"a parent that records each sync": {setUp: func(s *scenario) {
+			syncs.scenario(nil)(s)
+			s.Edits = nil
+		}},
 	})
 }
 

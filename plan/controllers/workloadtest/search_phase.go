@@ -47,7 +47,8 @@ type phase struct {
 	rollouts                map[string]int // by workload
 	expiries                map[string]int // by Job with a TTL: how often the cluster has removed it
 
-	moves map[generationMove]bool // since the last change
+	moves       map[generationMove]bool // since the last change
+	isTimerMove bool                    // a call that only RequeueAfter has caused may have made one
 
 	ticks       []time.Time // when a call that only RequeueAfter has caused has changed something
 	activities  map[string]bool
@@ -148,9 +149,12 @@ func (p *phase) countCall(hasChanged, wasTimer bool) *problem {
 	p.allCalls++
 	if hasChanged {
 		p.changingCalls++
-		if wasTimer {
+		if wasTimer || p.isTimerMove {
 			p.tick()
 		}
+		p.isTimerMove = false
+	} else if wasTimer && len(p.moves) > 0 {
+		p.isTimerMove = true // the calls that the move wakes belong to the schedule
 	}
 	for workload, count := range p.rollouts {
 		if count > mostRollouts {
