@@ -52,7 +52,7 @@ func TestUpdatesBetweenSettles(t *testing.T) {
 		"template generation":    {workload: ds.DeepCopy(), pods: 1},
 		"overwritten generation": {workload: ds.DeepCopy(), pods: 1, overwrites: true},
 	} {
-		t.Run(name, func(t *testing.T) {
+		test := func(t *testing.T) {
 			ctx, w := t.Context(), tt.workload
 			c := fake.NewClientBuilder().WithObjects(w).Build()
 			settle := func() (version string) {
@@ -72,7 +72,9 @@ func TestUpdatesBetweenSettles(t *testing.T) {
 					t.Error("a second Settle changes the workload")
 				}
 			}
-		})
+		}
+		// The clock stands still, since a Settle in the next minute would change the creationTimestamp.
+		t.Run(name, func(t *testing.T) { synctest.Test(t, test) })
 	}
 }
 
