@@ -57,6 +57,8 @@ const (
 // are stuck, and the dependents of deleted owners are gone. Settle does not wait for deadlines, for
 // retries after failures, for CronJob runs, or for the controllers that the test runs. Settle logs
 // the workloads that are not rolled out.
+//
+// Settle fails if the API server does not serve the kind of a workload's owner. Install its CRD.
 func (c *Cluster) Settle() {
 	c.t.Helper()
 	for start := time.Now(); ; time.Sleep(50 * time.Millisecond) {

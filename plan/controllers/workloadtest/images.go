@@ -27,7 +27,7 @@ var (
 	Usual = Behavior{Ends: true}
 	// NeverReady containers run, but their readiness probes fail. They also keep a Job running: to
 	// let it succeed, use Behavior{NeverReady: true, Ends: true}. An init container never ends, even
-	// then. Give it another image, or call SetPodReady instead, when the pod runs.
+	// then. Give it an image with another Behavior, or call SetPodReady instead, when the pod runs.
 	NeverReady = Behavior{NeverReady: true}
 	// CannotBePulled is for an image that does not exist.
 	CannotBePulled = Behavior{Missing: true}

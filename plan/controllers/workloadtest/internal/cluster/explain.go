@@ -133,7 +133,7 @@ func whyEndless(workload plan.Object, reason why.Reason, images map[string]compo
 		isEndless := behavior.NeverReady && behavior.Run == 0
 		if reason == "InitContainerRunning" && isEndless && !isSidecar(container) {
 			return ". With NeverReady, an init container of image " + container.Image + " never ends. " +
-				"To let it end, give it another image"
+				"To let it end, give it an image with another Behavior"
 		}
 	}
 	if job, isJob := workload.(*batchv1.Job); !isJob || job.Status.Active == 0 {
