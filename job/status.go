@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/planner/owners"
+	"github.com/kubeplan/kubeplan/internal/planner/pods"
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -21,7 +22,7 @@ func calculateStatus(s state, countable []pod, now time.Time) batchv1.JobStatus 
 	}
 	ready, terminating := int32(0), int32(len(s.found.terminating))
 	for _, p := range s.found.active {
-		if p.ready {
+		if pods.IsReady(p.Pod) {
 			ready++
 		}
 	}

@@ -16,7 +16,7 @@ import (
 func WhyNotReady(owner metav1.Object, observed []*corev1.Pod) string {
 	var first *corev1.Pod
 	for _, pod := range observed {
-		if owners.IsControlledBy(pod, owner) && IsActive(pod) && !IsReady(pod) && (first == nil || pod.Name < first.Name) {
+		if !IsReady(pod) && IsActive(pod) && owners.IsControlledBy(pod, owner) && (first == nil || pod.Name < first.Name) {
 			first = pod
 		}
 	}
