@@ -1,6 +1,7 @@
 package replicaset
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -27,8 +28,8 @@ type observedPods struct {
 }
 
 func observe(rs replicaSet, observed Observed) observedPods {
-	var found observedPods
-	templateLabels := labels.SelectorFromSet(rs.Spec.Template.Labels)
+	found := observedPods{active: make([]*corev1.Pod, 0, len(observed.Pods))}
+	otherLabels := labelsBeyondSelector(rs)
 	for _, pod := range observed.Pods {
 		relation := rs.owner.Classify(pod)
 		if handwritten.IsDoubtful(pod, relation) || rs.Spec.MinReadySeconds > 0 {
@@ -51,7 +52,7 @@ func observe(rs replicaSet, observed Observed) observedPods {
 			if rs.keeps(pod) {
 				found.kept = append(found.kept, pod)
 			}
-			if templateLabels.Matches(labels.Set(pod.Labels)) {
+			if otherLabels.Matches(labels.Set(pod.Labels)) {
 				found.fullyLabeled++
 			}
 			switch {
@@ -67,4 +68,14 @@ func observe(rs replicaSet, observed Observed) observedPods {
 	slices.SortFunc(found.orphans, pods.ByName)
 	slices.SortFunc(found.released, pods.ByName)
 	return found
+}
+
+// labelsBeyondSelector matches the labels of the template that a selected pod can still lack. A
+// valid template has the same values as the selector.
+func labelsBeyondSelector(rs replicaSet) labels.Selector {
+	others := maps.Clone(rs.Spec.Template.Labels)
+	for key := range rs.Spec.Selector.MatchLabels {
+		delete(others, key)
+	}
+	return labels.SelectorFromSet(others)
 }
