@@ -51,7 +51,7 @@ func TestRefusedAdoptionOfTheStableReplicaSet(t *testing.T) {
 	}
 }
 
-// No rollout is in progress when the Deployment is deleted, so no record names the stable ReplicaSet.
+// The Deployment is deleted at rest, so no record names the stable ReplicaSet.
 func TestRefusedAdoptionBeforeACanary(t *testing.T) {
 	const partition = "{partition: 75%}"
 	for name, test := range map[string]struct {
