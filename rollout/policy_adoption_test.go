@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim"
@@ -87,6 +88,57 @@ func TestRefusedAdoptionBeforeACanary(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The Deployment has gone on without a refused orphan of a higher revision. It must not begin to
+// wait when all of its own ReplicaSets are empty.
+func TestRefusedOrphanThatWasReplaced(t *testing.T) {
+	for name, test := range map[string]struct {
+		then func(*simulation)
+		pods string
+	}{
+		"a scale to zero and back": {pods: "v3:4 v4:4", then: func(s *simulation) {
+			s.image("v4", 5*minute)
+			s.scale(0, minute)
+			s.scale(4, 5*minute)
+		}},
+		"a rollout without surge": {pods: "v3:4 v4:1", then: func(s *simulation) {
+			s.scale(1, minute)
+			s.edit("maxSurge 0", minute, func(d *appsv1.Deployment) {
+				d.Spec.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(0))
+			})
+			s.image("v4", 5*minute)
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := begin(t, 3, 4, "")
+			s.image("v2", 5*minute)
+			s.image("v3", 5*minute)
+			s.orphanAll()
+			for _, rs := range sim.List[*appsv1.ReplicaSet](s.Cluster, "default") {
+				s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: rs.Name, Answer: apiserver.OverQuota})
+			}
+			s.createAgain("v3", "{abortOnDeadline: true}")
+			s.Advance(5 * minute)
+			test.then(s)
+			s.has(test.pods)
+		})
+	}
+}
+
+// A rollback to a ReplicaSet that was adopted is no canary, and may be a repair.
+func TestRollbackWhileAnAdoptionIsRefused(t *testing.T) {
+	s := begin(t, 3, 4, "")
+	s.image("v2", 5*minute)
+	s.orphanAll()
+	for _, rs := range sim.List[*appsv1.ReplicaSet](s.Cluster, "default") {
+		if *rs.Spec.Replicas > 0 {
+			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: rs.Name, Answer: apiserver.OverQuota})
+		}
+	}
+	s.createAgain("v1", "{partition: 75%}")
+	s.Advance(5 * minute)
+	s.has("v1:4 v2:4")
 }
 
 // The wait can last long, and the pods of the canary can fail meanwhile.

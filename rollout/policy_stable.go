@@ -65,8 +65,10 @@ func isStableOrphaned(d deployment, sets replicaSets, policy Policy) bool {
 	if !needsStable(policy) || len(sets.orphans) == 0 {
 		return false
 	}
+	// A Deployment with pods, or with a ReplicaSet for its template, goes by its own history. An
+	// orphan may be left over from another Deployment, or the Deployment has gone on without it.
 	history := sets.all()
-	if len(sets.active()) == 0 { // otherwise the orphans may be left over from another Deployment
+	if sets.new == nil && len(sets.active()) == 0 {
 		history = slices.Concat(history, sets.orphans)
 	}
 	latest := slices.MaxFunc(history, oldestRevisionFirst)
