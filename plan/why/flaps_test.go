@@ -52,11 +52,17 @@ func TestFlapsNeedProof(t *testing.T) {
 		{name: "the words of Kubernetes 1.31", edits: []edits{{"from 5 to 2", "to 2 from 5", "from 2 to 5", "to 5 from 2"}}, flaps: true},
 		{name: "the autoscaler climbs in steps", edits: []edits{alsoReports("New size: 4; reason: cpu above target")}, flaps: true},
 		{name: "the autoscaler scales down itself", edits: []edits{inRange, alsoReports("New size: 2; reason: All metrics below target")}},
-		{name: "a combined event", edits: []edits{inRange, alsoReports("(combined from similar events): New size: 7; reason: cpu above target")}},
+		{
+			name:  "a combined event",
+			edits: []edits{inRange, alsoReports("(combined from similar events): New size: 7; reason: cpu above target")},
+		},
 		{name: "the autoscaler of another workload", edits: []edits{{"Deployment, name: web}", "Deployment, name: api}"}}, sign: true},
 		{name: "the autoscaler reports nothing", edits: []edits{{"name: web, uid: hpa-web, n", "name: api, uid: hpa-api, n"}}, sign: true},
 		{name: "KEDA scales to zero", edits: []edits{inRange, {"from 5 to 2", "from 5 to 0", "from 2 to 5", "from 0 to 5"}}},
-		{name: "KEDA has woken the workload again", edits: []edits{inRange, agrees, {"from 5 to 2", "from 5 to 0", "02:29:30Z", "02:29:00Z"}}},
+		{
+			name:  "KEDA has woken the workload again",
+			edits: []edits{inRange, agrees, {"from 5 to 2", "from 5 to 0", "02:29:30Z", "02:29:00Z"}},
+		},
 
 		{name: "two turns", edits: []edits{{"count: 21", "count: 2"}}},
 		{name: "one turn a day", edits: []edits{{"firstTimestamp: 2026-09-14", "firstTimestamp: 2026-08-25"}}},
