@@ -175,6 +175,14 @@ func evidenceCases() map[string]evidenceCase {
 			},
 			says: "^Stuck: pod anti-affinity allows one pod per host",
 		},
+		"an avoided pod was just deleted, and another is on a cordoned node": {
+			objects: []string{
+				two, podYAML("web-ccccc", "n2", 3, readyFor(3, "")), deleted(2),
+				strings.Replace(avoided(ofPod+", 1 node(s) were unschedulable", avoidsWeb), "0/1", "0/2", 1),
+				host, nodeYAML("n2", "host: n2", "unschedulable: true"),
+			},
+			says: "(?s)^On its way: .*was deleted since then", never: "already there",
+		},
 		"an avoided pod is left": {
 			objects: []string{two, ready, avoided(ofPod, avoidsWeb), deleted(2), host},
 			says:    "^Stuck: pod anti-affinity allows one pod per host",

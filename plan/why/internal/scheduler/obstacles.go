@@ -291,8 +291,9 @@ func (p pendingPod) lacksConflict(o obstacle) bool {
 		}
 		return isPlaced && avoids(p.Pod, other)
 	}
-	// A node can also seem free because the pods that fill it were not read.
-	excluded := generic.Filter(p.candidates(), func(c candidate) bool { return c.breaks(o.rule) })
+	// A node can also seem free because the pods that fill it were not read. The scheduler counts a
+	// node only for the first rule that the node breaks.
+	excluded := generic.Filter(p.candidates(), func(c candidate) bool { return len(c.refusals) > 0 && c.refusals[0].Rule == o.rule })
 	hasFreedNode := len(p.fit.Nodes()) > 0 && len(excluded) < o.count
 	return hasFreedNode || !slices.ContainsFunc(objects.List[*corev1.Pod](p.Cluster, ""), conflicts)
 }
