@@ -265,6 +265,22 @@ func TestHealthyWorkloads(t *testing.T) {
 			says: onItsWay,
 		},
 		{
+			name: "a drain takes all pods of a StatefulSet whose last pod has moved before",
+			objects: []objects{startingPods("StatefulSet", 4, "web-0"), {
+				ordinalCreated("web-0", 2, 0.2), ordinalCreated("web-1", 1, 4), ordinalCreated("web-2", 1, 4),
+				ordinalCreated("web-3", 4, 1.5),
+			}},
+			says: onItsWay,
+		},
+		{
+			name: "a drain takes all pods of a StatefulSet that was often scaled to zero",
+			objects: []objects{startingPods("StatefulSet", 3, "web-0"), {
+				ordinalCreated("web-0", 5, 0.2), ordinalCreated("web-1", 1, 1.5), ordinalCreated("web-2", 1, 1.5),
+				repeatedEvent("StatefulSet/web", "Normal SuccessfulDelete", "Delete Pod web-0 in StatefulSet web successful", 3, 3.5, 2),
+			}},
+			says: onItsWay,
+		},
+		{
 			name: "the node of an ordered StatefulSet is lost",
 			objects: []objects{
 				startingPods("StatefulSet", 4, "web-0"),
