@@ -155,6 +155,24 @@ func TestStatusWhileTheAdoptionIsRefused(t *testing.T) {
 	}
 }
 
+// The stable ReplicaSet still exists, and a new template would wait for it, too.
+func TestAbortWhileTheAdoptionIsRefused(t *testing.T) {
+	const policy = "{abortOnDeadline: true}"
+	s := begin(t, 3, 4, policy)
+	stable := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0].Name
+	s.image("bad", 12*minute)
+	s.orphanAll()
+	s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: stable, Answer: apiserver.OverQuota})
+	s.createAgain("bad", policy)
+	s.Advance(5 * minute)
+	s.says("Stuck RolloutAborted", "no pod starts until the stable ReplicaSet is adopted")
+
+	s.ClearFaults()
+	s.Advance(30 * minute)
+	s.has("v1:4")
+	s.says("Stuck RolloutAborted", "gets all pods")
+}
+
 // orphanAll deletes the Deployment with --cascade=orphan.
 func (s *simulation) orphanAll() {
 	s.must(s.Delete(plan.RefTo(s.web()), metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))

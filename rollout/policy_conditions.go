@@ -26,15 +26,19 @@ func (c *policyCondition) isPartitionReached() bool {
 	return c != nil && c.reason == revisions.PartitionReason
 }
 
-// abortCondition returns the condition for an aborted rollout. stable is nil if a user has
-// deleted the stable ReplicaSet.
-func abortCondition(aborted, stable *appsv1.ReplicaSet, cause string) *policyCondition {
-	outcome := "and the stable ReplicaSet was deleted, so no pod starts until the template changes"
-	if stable != nil {
-		outcome = fmt.Sprintf("so ReplicaSet %q gets all pods", stable.Name)
+// abortCondition returns the condition for an aborted rollout.
+func abortCondition(aborted *appsv1.ReplicaSet, goal target) *policyCondition {
+	var outcome string
+	switch {
+	case goal.awaitStable:
+		outcome = "and no pod starts until the stable ReplicaSet is adopted"
+	case goal.stable == nil:
+		outcome = "and the stable ReplicaSet was deleted, so no pod starts until the template changes"
+	default:
+		outcome = fmt.Sprintf("so ReplicaSet %q gets all pods", goal.stable.Name)
 	}
 	message := fmt.Sprintf("ReplicaSet %q made no progress for progressDeadlineSeconds, %s.", aborted.Name, outcome)
-	if cause != "" {
+	if cause := goal.record.Cause; cause != "" {
 		message += " Cause: " + cause
 	}
 	return &policyCondition{revisions.AbortedCondition, reasonDeadlineExceeded, message, plan.Wait{
