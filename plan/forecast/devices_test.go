@@ -78,6 +78,7 @@ func TestDeviceOfAnotherNamespace(t *testing.T) {
 	withResult := func(old, result string) string { return strings.Replace(claim, old, result, 1) + withStatus }
 	monitor := object("resource.k8s.io/v1", "ResourceClaimTemplate", "name: monitor, namespace: shop",
 		"spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu, adminAccess: true}}]}}}")
+	twoWatches := strings.Replace(monitor, "[", "[{name: other, exactly: {deviceClassName: gpu, adminAccess: true}}, ", 1)
 	watchesGPU := strings.Replace(needsGPU, "TemplateName: gpu", "TemplateName: monitor", 1)
 
 	for _, test := range []struct {
@@ -94,6 +95,7 @@ func TestDeviceOfAnotherNamespace(t *testing.T) {
 		{name: "the other pod has a share", saved: withResult("device: a", "device: a, shareID: one"), change: needsGPU},
 		{name: "the other pod has a device of another driver", saved: withResult("driver: gpu", "driver: nic"), change: needsGPU},
 		{name: "the change only watches", saved: claim + withStatus + monitor, change: watchesGPU},
+		{name: "one claim watches two devices", saved: claim + withStatus + twoWatches, change: watchesGPU, isHeld: true},
 		{name: "the pod of a claim is unknown", saved: claim, change: needsGPU, isNamed: true},
 		{name: "the claim of a pod is unknown", saved: pod + unusedClaim, change: needsGPU, isNamed: true},
 		{name: "nodes share a device", saved: claim + pod + onAllNodes, change: needsGPU, isNamed: true},

@@ -225,8 +225,9 @@ func (free *freeDevices) allocate(claims []deviceClaim) bool {
 			continue
 		}
 		free.allocated = append(free.allocated, claim.shared)
-		for _, watched := range claim.watches {
-			if whole := (freeDevices{cluster: free.cluster, drivers: free.present}); !whole.take(watched) {
+		whole := freeDevices{cluster: free.cluster, drivers: free.present}
+		for _, watched := range claim.watches { // each needs a device of its own, which may be in use
+			if !whole.take(watched) {
 				return false
 			}
 		}
