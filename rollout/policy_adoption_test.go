@@ -141,6 +141,26 @@ func TestRollbackWhileAnAdoptionIsRefused(t *testing.T) {
 	s.has("v1:4 v2:4")
 }
 
+// v2 was a canary that v3 has replaced, and its stable ReplicaSet is deleted. The Deployment is
+// created again from a manifest that still has v2.
+func TestEarlierCanaryWhileAnAdoptionIsRefused(t *testing.T) {
+	s := begin(t, 3, 4, "{partition: 75%}")
+	first := sim.List[*appsv1.ReplicaSet](s.Cluster, "default")[0]
+	s.image("v2", 5*minute)
+	s.image("v3", 5*minute)
+	s.edit("approve v3", 5*minute, func(d *appsv1.Deployment) { d.Annotations = nil })
+	s.must(s.Delete(plan.RefTo(first), metav1.DeleteOptions{}))
+	s.orphanAll()
+	for _, rs := range sim.List[*appsv1.ReplicaSet](s.Cluster, "default") {
+		if *rs.Spec.Replicas > 0 {
+			s.Fail(sim.Fault{Host: "deployment", Verb: "update", Name: rs.Name, Times: 1, Answer: apiserver.OverQuota})
+		}
+	}
+	s.createAgain("v2", "{partition: 75%}")
+	s.Advance(30 * minute)
+	s.has("v2:1 v3:3")
+}
+
 // The wait can last long, and the pods of the canary can fail meanwhile.
 func TestStatusWhileTheAdoptionIsRefused(t *testing.T) {
 	s := begin(t, 3, 4, "{partition: 75%}")
