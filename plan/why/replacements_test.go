@@ -67,6 +67,21 @@ func TestFailedPodBehindAnother(t *testing.T) {
 	}
 }
 
+// TestFirstOrdinalIsEvictedOften: Kubernetes reports the deletion of an evicted pod like a scale-down.
+func TestFirstOrdinalIsEvictedOften(t *testing.T) {
+	documents := append(startingPods("StatefulSet", 3, "web-0"),
+		ordinalCreated("web-0", 6, 0.2), ordinalCreated("web-1", 1, 4), ordinalCreated("web-2", 1, 4),
+		repeatedEvent("StatefulSet/web", "Normal SuccessfulDelete", "Delete Pod web-0 in StatefulSet web successful", 5, 3.3, 0.3))
+	for i, ago := range []float64{3.3, 2.5, 1.8, 1, 0.3} {
+		ofOwnPod := strings.NewReplacer("uid: web-0", fmt.Sprint("uid: lost-", i), "web-0.Evicted", fmt.Sprint("lost-", i))
+		event := eventYAML("Pod/web-0", "Warning Evicted", "The node was low on resource: memory.", 1, ago, ago)
+		documents = append(documents, ofOwnPod.Replace(event))
+	}
+	if answer := answerOf(evidenceCase{objects: documents}.explain(t)); answer.State != Stuck {
+		t.Error(answer)
+	}
+}
+
 // TestLatestFailure: of several failed pods, the answer names the one that has failed last.
 func TestLatestFailure(t *testing.T) {
 	documents := []string{podYAML("web-z", "n1", 2, readyFor(1, ""))}
