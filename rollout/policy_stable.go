@@ -67,10 +67,10 @@ func isStableOrphaned(d deployment, sets replicaSets, policy Policy) bool {
 	}
 	// A Deployment with pods, or with a ReplicaSet for its template, goes by its own history. An
 	// orphan may be left over from another Deployment, or the Deployment has gone on without it.
-	// But a canary of an earlier Deployment is no such ReplicaSet: an orphan may have replaced it.
+	// The exception is an adopted canary, whose record is outdated if an orphan has replaced it.
 	history, own := sets.all(), recordOf(sets.new)
-	isEarlierCanary := own.Revision != 0 && !own.Undo && sets.new.CreationTimestamp.Before(&d.CreationTimestamp)
-	if (sets.new == nil || isEarlierCanary) && len(sets.active()) == 0 {
+	isAdoptedCanary := own.Revision != 0 && !own.Undo && sets.new.CreationTimestamp.Before(&d.CreationTimestamp)
+	if (sets.new == nil || isAdoptedCanary) && len(sets.active()) == 0 {
 		history = slices.Concat(history, sets.orphans)
 	}
 	latest := slices.MaxFunc(history, oldestRevisionFirst)
