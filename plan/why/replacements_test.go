@@ -67,7 +67,8 @@ func TestFailedPodBehindAnother(t *testing.T) {
 	}
 }
 
-// TestFirstOrdinalIsEvictedOften: Kubernetes reports the deletion of an evicted pod like a scale-down.
+// TestFirstOrdinalIsEvictedOften: a StatefulSet reports the same event when it deletes an evicted
+// pod and when it scales down.
 func TestFirstOrdinalIsEvictedOften(t *testing.T) {
 	documents := append(startingPods("StatefulSet", 3, "web-0"),
 		ordinalCreated("web-0", 6, 0.2), ordinalCreated("web-1", 1, 4), ordinalCreated("web-2", 1, 4),
