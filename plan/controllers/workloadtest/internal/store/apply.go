@@ -150,8 +150,21 @@ func (s *Store) managerOf(part managed) (*managedfields.FieldManager, error) {
 		return nil, err
 	}
 	s.managers[part], err = managedfields.NewDefaultFieldManager(
-		converter, s.scheme, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
+		converter, kindKeeper{s.scheme}, noDefaults{}, s.scheme, kind, kind.GroupVersion(), part.subresource, nil)
 	return s.managers[part], err
+}
+
+// kindKeeper keeps the kind of an object that has no Go type. All such kinds share one type in a
+// scheme, so the scheme would convert the object to the first kind of its group.
+type kindKeeper struct{ *runtime.Scheme }
+
+func (k kindKeeper) ConvertToVersion(obj runtime.Object, target runtime.GroupVersioner) (runtime.Object, error) {
+	kind := obj.GetObjectKind().GroupVersionKind()
+	converted, err := k.Scheme.ConvertToVersion(obj, target)
+	if u, isUnstructured := converted.(*unstructured.Unstructured); isUnstructured && kind.Kind != "" {
+		u.SetKind(kind.Kind)
+	}
+	return converted, err
 }
 
 // noDefaults leaves the defaults to the admission of the store.
