@@ -90,7 +90,7 @@ func WhyReplicasFlap(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Fi
 	for _, s := range repeatedScalings(cluster, d) {
 		ofAutoscaler, ofClient := s.from, s.to
 		// The autoscaler may have made this change itself, if its event can have been dropped.
-		isProof := total < throttledEvents || s.direction == "down" && scalesDownSlowly(hpa)
+		isProof := total < throttledEvents || s.direction == "down" && scalesDownSlowly(hpa) && !hasScaledDown(cluster, hpa)
 		if isAutoscalersTurn := reported[s.to] > 0; isAutoscalersTurn {
 			ofAutoscaler, ofClient = s.to, s.from
 			isProof = isUndone(s, d, hpa)
@@ -190,6 +190,14 @@ func reportedSizes(cluster *subject.Cluster, hpa plan.Object) (reported map[int6
 func scalesDownSlowly(hpa plan.Object) bool {
 	seconds, isSet, _ := unstructured.NestedInt64(objects.Fields(hpa), "spec", "behavior", "scaleDown", "stabilizationWindowSeconds")
 	return !isSet || seconds >= int64(throttledInterval.Seconds())
+}
+
+// hasScaledDown reports whether an autoscaler often follows a falling load. Only its first step
+// waits, so the events of the next steps can be dropped.
+func hasScaledDown(cluster *subject.Cluster, hpa plan.Object) bool {
+	return slices.ContainsFunc(cluster.Events(hpa), func(event *corev1.Event) bool {
+		return strings.HasSuffix(event.Message, "All metrics below target") && subject.TimesSeen(event) >= manyTurns
+	})
 }
 
 // isUndone reports whether a Deployment is back at its old size, although the autoscaler still
