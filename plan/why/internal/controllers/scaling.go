@@ -87,10 +87,11 @@ func WhyReplicasFlap(cluster *subject.Cluster, d *appsv1.Deployment) *finding.Fi
 		return nil
 	}
 	reported, total := reportedSizes(cluster, hpa)
+	reportsEachScaleDown := scalesDownSlowly(hpa) && !scalesDownOften(cluster, hpa)
 	for _, s := range repeatedScalings(cluster, d) {
 		ofAutoscaler, ofClient := s.from, s.to
 		// The autoscaler may have made this change itself, if its event can have been dropped.
-		isProof := total < throttledEvents || s.direction == "down" && scalesDownSlowly(hpa) && !hasScaledDown(cluster, hpa)
+		isProof := total < throttledEvents || s.direction == "down" && reportsEachScaleDown
 		if isAutoscalersTurn := reported[s.to] > 0; isAutoscalersTurn {
 			ofAutoscaler, ofClient = s.to, s.from
 			isProof = isUndone(s, d, hpa)
@@ -192,9 +193,11 @@ func scalesDownSlowly(hpa plan.Object) bool {
 	return !isSet || seconds >= int64(throttledInterval.Seconds())
 }
 
-// hasScaledDown reports whether an autoscaler often follows a falling load. Only its first step
-// waits, so the events of the next steps can be dropped.
-func hasScaledDown(cluster *subject.Cluster, hpa plan.Object) bool {
+// scalesDownOften reports whether an autoscaler keeps following a falling load. It takes the highest
+// recommendation in its stabilization window, so only its first step down waits. The next steps can
+// follow within seconds, and a busy recorder drops their events. A single scale-down does not count,
+// because it would hide a long fight.
+func scalesDownOften(cluster *subject.Cluster, hpa plan.Object) bool {
 	return slices.ContainsFunc(cluster.Events(hpa), func(event *corev1.Event) bool {
 		return strings.HasSuffix(event.Message, "All metrics below target") && subject.TimesSeen(event) >= manyTurns
 	})

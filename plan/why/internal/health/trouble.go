@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
@@ -19,7 +17,6 @@ import (
 	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
 	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 	"github.com/kubeplan/kubeplan/plan/why/internal/words"
-	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 func who(obj plan.Object) string { return plan.KindOf(obj).Kind + " " + obj.GetName() }
@@ -105,7 +102,7 @@ func WhyStillTerminating(cluster *subject.Cluster, obj plan.Object) *finding.Fin
 		return nil
 	}
 	found := &finding.Finding{Reason: reasons.FinalizerPending, Cause: who(obj) + " is still terminating"}
-	if plan.KindOf(obj).Kind == "Namespace" && isDraining(cluster, obj) {
+	if plan.KindOf(obj).Kind == "Namespace" && waitsForGracePeriod(cluster, obj) {
 		found.Add("the grace period of its pods is not over yet")
 		found.Transient = true
 	}
@@ -120,21 +117,6 @@ func WhyStillTerminating(cluster *subject.Cluster, obj plan.Object) *finding.Fin
 		}
 	}
 	return found
-}
-
-// isDraining reports whether a namespace reports no failure, and all its pods still have time to stop.
-func isDraining(cluster *subject.Cluster, namespace plan.Object) bool {
-	isFailure := func(c Condition) bool { return c.Status == "true" && strings.HasSuffix(c.Type, "Failure") }
-	isOverdue := func(pod *corev1.Pod) bool {
-		return pod.DeletionTimestamp == nil || cluster.Since(pod.DeletionTimestamp.Time) > pods.Patience
-	}
-	left := objects.List[*corev1.Pod](cluster, namespace.GetName())
-	// After the last pod is gone, the controller may sleep for a part of the grace period.
-	hasTime := len(left) > 0 || slices.ContainsFunc(cluster.List("", namespace.GetName()), func(obj plan.Object) bool {
-		return objects.IsWorkload(obj) && int64(cluster.Since(namespace.GetDeletionTimestamp().Time).Seconds()) <
-			generic.Deref(workloads.Template(obj).Spec.TerminationGracePeriodSeconds, 0)
-	})
-	return hasTime && !slices.ContainsFunc(left, isOverdue) && !slices.ContainsFunc(Conditions(namespace), isFailure)
 }
 
 // WhyItWarns quotes a recent Warning of an object that does not report that it is ready.
