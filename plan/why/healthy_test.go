@@ -8,154 +8,29 @@ import (
 	"testing"
 )
 
-// deploymentYAML returns the Deployment web with its ReplicaSet web-1 and ready pods. Its last
-// rollout has ended some minutes ago.
-func deploymentYAML(replicas int, rolledOut float64) []string {
-	const (
-		labels   = "{app: web, pod-template-hash: '1'}"
-		podSpec  = "spec: {containers: [{name: app, image: 'shop:1'}]}"
-		revision = "annotations: {deployment.kubernetes.io/revision: '1'}"
-	)
-	counts := fmt.Sprintf("replicas: %[1]d, readyReplicas: %[1]d, availableReplicas: %[1]d", replicas)
-	all := []string{
-		fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop, uid: web, %s},
-  spec: {replicas: %d, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, %s}},
-  status: {%s, updatedReplicas: %[2]d,
-    conditions: [{type: Progressing, status: 'True', reason: NewReplicaSetAvailable, lastUpdateTime: %[5]q}]}}`,
-			revision, replicas, podSpec, counts, minutesAgo(rolledOut)),
-		fmt.Sprintf(`{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-1, namespace: shop, uid: web-1, labels: %s, %s,
-    ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, uid: web, controller: true}]},
-  spec: {replicas: %d, selector: {matchLabels: %[1]s}, template: {metadata: {labels: %[1]s}, %[4]s}}, status: {%[5]s}}`,
-			labels, revision, replicas, podSpec, counts),
-	}
-	ofReplicaSet := strings.NewReplacer("name: web, uid: web,", "name: web-1, uid: web-1,", "{app: web}", labels)
-	for i := range replicas {
-		all = append(all, ofReplicaSet.Replace(podYAML(fmt.Sprint("web-1-aaaa", i), "n1", 4, readyFor(3, ""))))
-	}
-	return all
-}
-
-// repeatedEvent returns an event whose name depends on its message, so that an object can have
-// several events with one reason.
-func repeatedEvent(about, typeAndReason, message string, count int, first, last float64) string {
-	event := eventYAML(about, typeAndReason, message, count, first, last)
-	return strings.Replace(event, ", namespace: shop", fmt.Sprintf(".%x, namespace: shop", message), 1)
-}
-
-// scalingEvent says that the ReplicaSet web-1 was scaled some times in the last 15 minutes.
-func scalingEvent(from, to, count int) string {
-	direction := "up"
-	if to < from {
-		direction = "down"
-	}
-	message := fmt.Sprintf("Scaled %s replica set web-1 from %d to %d", direction, from, to)
-	return repeatedEvent("Deployment/web", "Normal ScalingReplicaSet", message, count, 15, 4)
-}
-
-func upAndDown(low, high, count int) []string {
-	return []string{scalingEvent(low, high, count), scalingEvent(high, low, count)}
-}
-
-func autoscalerYAML(least, most int, conditions string) string {
-	return fmt.Sprintf(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: scaler, namespace: shop, uid: scaler},
-  spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: %d, maxReplicas: %d},
-  status: {conditions: [%s]}}`, least, most, conditions)
-}
-
-func rescaleEvent(size, count int) string {
-	message := fmt.Sprintf("New size: %d; reason: cpu", size)
-	return repeatedEvent("HorizontalPodAutoscaler/scaler", "Normal SuccessfulRescale", message, count, 15, 4)
-}
-
-// customYAML returns the custom resource app. Its conditions have not changed for ten minutes.
-func customYAML(apiVersion, kind string, conditions ...string) string {
-	var all []string
-	for _, condition := range conditions {
-		words := strings.Fields(condition)
-		all = append(all, fmt.Sprintf("{type: %s, status: %q, reason: %s, lastTransitionTime: %q}",
-			words[0], words[1], words[2], minutesAgo(10)))
-	}
-	return fmt.Sprintf(`{apiVersion: %s, kind: %s, metadata: {name: app, namespace: shop, uid: %[2]s}, status: {conditions: [%[3]s]}}`,
-		apiVersion, kind, strings.Join(all, ", "))
-}
-
-// ofKnative puts a Revision before a Deployment, and a PodAutoscaler with some conditions after it.
-func ofKnative(deployment []string, conditions ...string) []string {
-	const owner = "ownerReferences: [{apiVersion: serving.knative.dev/v1, kind: Revision, name: app, uid: Revision, controller: true}]"
-	ownedByRevision := func(obj string) string { return strings.Replace(obj, "metadata: {", "metadata: {"+owner+", ", 1) }
-	revision := customYAML("serving.knative.dev/v1", "Revision", "Ready True Ready")
-	autoscaler := customYAML("autoscaling.internal.knative.dev/v1alpha1", "PodAutoscaler", conditions...)
-	return slices.Concat([]string{revision, ownedByRevision(deployment[0]), ownedByRevision(autoscaler)}, deployment[1:])
-}
-
-// startingPods returns a workload whose pods were all created a moment ago.
-func startingPods(kind string, replicas int, names ...string) []string {
-	counted := strings.NewReplacer(fmt.Sprintf("status: {replicas: %d", replicas), fmt.Sprintf("status: {replicas: %d", len(names)))
-	all := []string{counted.Replace(workloadYAML(kind, replicas, ""))}
-	for _, name := range names {
-		all = append(all, strings.Replace(podYAML(name, "n1", 0.2, "phase: Pending"), "ReplicaSet", kind, 1))
-	}
-	return all
-}
-
-// evictions returns an event for each of some pods that are gone. No kubelet has recorded it.
-func evictions(reason, message string, ago float64, names ...string) (all []string) {
-	for _, name := range names {
-		event := eventYAML("Pod/"+name, "Normal "+reason, message, 1, ago, ago)
-		all = append(all, strings.NewReplacer("source: {host: n1},", "", "uid: ", "uid: gone-").Replace(event))
-	}
-	return all
-}
-
-// ordinalCreated says how often the StatefulSet web has created a pod since 4 minutes ago.
-func ordinalCreated(name string, count int, last float64) string {
-	return repeatedEvent("StatefulSet/web", "Normal SuccessfulCreate", "Create Pod "+name+" in StatefulSet web successful", count, 4, last)
-}
-
-// daemonOnNode returns a DaemonSet that has created five pods. Only the newest is left, on a node
-// of some age.
-func daemonOnNode(nodeAge float64) []string {
-	return append(startingPods("DaemonSet", 1, "web-aaaaa"),
-		strings.Replace(nodeYAML("n1", "", ""), "metadata: {", fmt.Sprintf("metadata: {creationTimestamp: %q, ", minutesAgo(nodeAge)), 1),
-		repeatedEvent("DaemonSet/web", "Normal SuccessfulCreate", "Created pod: web-bbbbb", 4, 4, 2),
-		repeatedEvent("DaemonSet/web", "Normal SuccessfulCreate", "Created pod: web-aaaaa", 1, 0.2, 0.2))
-}
-
-// preemptedOften returns a ReplicaSet whose pods of some priority were preempted four times.
-func preemptedOften(priority int) []string {
-	all := startingPods("ReplicaSet", 1, "web-aaaaa")
-	all[1] = strings.Replace(all[1], "nodeName:", fmt.Sprintf("priority: %d, nodeName:", priority), 1)
-	for i, name := range []string{"web-bbbbb", "web-ccccc", "web-ddddd", "web-eeeee"} {
-		all = append(all, evictions("Preempted", "Preempted by pod 1234 on node n1", 0.2+float64(i), name)...)
-	}
-	return all
-}
-
-// behindCordon returns a StatefulSet whose pod has waited for ten minutes. The only node is
-// cordoned, and has been ready for some minutes.
-func behindCordon(readySince float64) []string {
-	pod := podYAML("web-0", "''", 10, "phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]")
-	ready := fmt.Sprintf("type: Ready, lastTransitionTime: %q", minutesAgo(readySince))
-	return []string{
-		workloadYAML("StatefulSet", 1, ""),
-		strings.Replace(pod, "ReplicaSet", "StatefulSet", 1),
-		strings.Replace(nodeYAML("n1", "", "unschedulable: true"), "type: Ready", ready, 1),
-	}
-}
-
-// TestHealthyWorkloads has the automation of a production cluster. No row may be Stuck.
+// TestHealthyWorkloads has the automation of a production cluster. No row may be Stuck. A row can
+// have broken neighbors, which differ from it in one fact, and have to be Stuck.
 func TestHealthyWorkloads(t *testing.T) {
 	const plainDone, onItsWay = `^Done: [^\n]*\n`, `^On its way`
+	const noDatabase = "dial tcp db:1: connect: connection refused"
 	type objects = []string
+	type neighbors = map[string][]objects
 	idle, one, two := deploymentYAML(0, 60), deploymentYAML(1, 60), deploymentYAML(2, 60)
 	moved := append(startingPods("ReplicaSet", 3, "web-aaaaa", "web-bbbbb", "web-ccccc"),
 		eventYAML("ReplicaSet/web", "Normal SuccessfulCreate", "Created pod", 6, 4, 0.2))
 	gone := []string{"web-ddddd", "web-eeeee", "web-fffff"}
+	draining := deletedNamespace("NamespaceContentRemaining")
+	probeKill := eventYAML("Pod/web-aaaaa", "Normal Killing", "Container app failed liveness probe, will be restarted", 1, 0.6, 0.6)
+	withProbe := func(all objects) objects {
+		return withText(all, "image:", "livenessProbe: {tcpSocket: {port: 80}}, image:")
+	}
 
 	for _, test := range []struct {
 		name    string
 		objects []objects // the first is explained
+		log     string
 		says    string
+		broken  neighbors
 	}{
 		{
 			name:    "an autoscaler follows the load",
@@ -310,12 +185,133 @@ func TestHealthyWorkloads(t *testing.T) {
 			objects: []objects{behindCordon(1)},
 			says:    onItsWay,
 		},
+		{
+			name:    "a busy autoscaler has lost the events of its quick scale-downs",
+			objects: []objects{busyAutoscaler(3)},
+			says:    plainDone,
+			broken:  neighbors{"the autoscaler has scaled down only once": {busyAutoscaler(1)}},
+		},
+		{
+			name:    "Forbid has skipped a run behind a long one",
+			objects: []objects{skippedRun(5)},
+			says:    `^Done: .*Forbid skipped the run of 2026-03-01 11:50`,
+			broken: neighbors{
+				"the earlier run was short":                          {skippedRun(30)},
+				"the earlier run has ended in time for a late start": {skippedRun(9.5)},
+				"runs may overlap":                                   {withText(skippedRun(5), "Forbid", "Allow")},
+			},
+		},
+		{
+			name:    "a long run has ended seconds before the deadline of the next one",
+			objects: []objects{skippedRun(9.1)},
+			says:    `^Done: .*Forbid skipped`,
+		},
+		{
+			name:    "a Job waits for the node of its own pod",
+			objects: []objects{behindOwnPod(readyFor(8, ""))},
+			says:    `^Unknown: Insufficient cpu(?s:.*)when a running pod of the Job ends`,
+			broken: neighbors{
+				"that pod cannot start": {behindOwnPod(invalidImageStatus)},
+				"another pod would still fill the node": {
+					behindOwnPod(readyFor(8, "")),
+					withText(objects{podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))}, "image:", "resources: {requests: {cpu: 2}}, image:"),
+				},
+			},
+		},
+		{
+			name:    "a Job waits for the quota of another Job",
+			objects: []objects{behindQuota(5)},
+			says:    `^On its way: ResourceQuota batch(?s:.*)such as first-1`,
+			broken: neighbors{
+				"the other pod cannot start":      {withText(behindQuota(5), readyFor(5, ""), invalidImageStatus)},
+				"a server holds the quota":        {withText(behindQuota(5), "batch/v1, kind: Job, name: first", "apps/v1, kind: ReplicaSet, name: web")},
+				"the quota counts finished pods":  {withText(behindQuota(5), "requests.cpu=3", "count/pods=1")},
+				"the pod exceeds the whole quota": {withText(behindQuota(5), "requested: requests.cpu=3", "requested: requests.cpu=4")},
+			},
+		},
+		{
+			name:    "a migration fails while its database starts",
+			objects: []objects{failedMigration(), {startingDatabase(4)}},
+			log:     noDatabase,
+			says:    `^On its way: .*cannot reach db`,
+			broken: neighbors{
+				"the database does not start": {failedMigration(), {startingDatabase(6)}},
+				"the Job has given up": {
+					withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True', reason: BackoffLimitExceeded}]"),
+					{startingDatabase(4)},
+				},
+			},
+		},
+		{
+			name:    "the database of a migration has just come up",
+			objects: []objects{failedMigration(), {databaseYAML(0.5)}},
+			log:     noDatabase,
+			says:    `^On its way: .*the next attempt may succeed`,
+			broken:  neighbors{"an attempt has failed since": {failedMigration(), {databaseYAML(1.5)}}},
+		},
+		{
+			name:    "a migration has succeeded, and its pod is still Running",
+			objects: []objects{failedMigration(), {jobPodYAML("migrate-4", "n1", 0.2, exitedStatus("Running", 0, 0))}},
+			says:    onItsWay,
+			broken: neighbors{
+				"it has failed again": {failedMigration(), {jobPodYAML("migrate-4", "n1", 0.2, exitedStatus("Running", 1, 0))}},
+			},
+		},
+		{
+			name:    "a container has crashed at its start, and once after a long run",
+			objects: []objects{sixthRestart(20, 15)},
+			says:    `^Done: .*restarted 6 times`,
+			broken: neighbors{
+				"it crashes every 15 minutes": {sixthRestart(90, 15)},
+				"the run was short":           {sixthRestart(12, 8)},
+			},
+		},
+		{
+			name:    "a container that crashes once a day starts again",
+			objects: []objects{notReady(sixthRestart(6*24*60, 24*60))},
+			says:    `^On its way: container app`,
+			broken: neighbors{
+				"it was not ready before the crash": {withText(notReady(sixthRestart(6*24*60, 24*60)), "lastTransitionTime", "lastProbeTime")},
+			},
+		},
+		{
+			name:    "a probe kills a container once a day",
+			objects: []objects{withProbe(notReady(sixthRestart(6*24*60, 24*60))), {probeKill}},
+			says:    `^On its way: .*liveness probe`,
+			broken:  neighbors{"it does so every 15 minutes": {withProbe(notReady(sixthRestart(90, 15))), {probeKill}}},
+		},
+		{
+			name:    "the pods of a deleted namespace have a long grace period",
+			objects: []objects{{draining, stoppingPod(15)}},
+			says:    `^On its way: .*grace period`,
+			broken: neighbors{
+				"the grace period is over":   {{draining, stoppingPod(8)}},
+				"nobody has deleted the pod": {{draining, podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))}},
+				"an API does not answer":     {{deletedNamespace("NamespaceDeletionDiscoveryFailure"), stoppingPod(15)}},
+			},
+		},
+		{
+			name:    "the pods of a deleted namespace have stopped early",
+			objects: []objects{{draining, workloadYAML("ReplicaSet", 1, "terminationGracePeriodSeconds: 1800,")}},
+			says:    `^On its way: .*grace period`,
+			broken: neighbors{
+				"the grace period is over": {{draining, workloadYAML("ReplicaSet", 1, "terminationGracePeriodSeconds: 30,")}},
+			},
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			answer := answerOf(evidenceCase{objects: slices.Concat(test.objects...)}.explain(t))
+			ask := func(input []objects) Answer {
+				return answerOf(evidenceCase{objects: slices.Concat(input...), log: test.log}.explain(t))
+			}
+			answer := ask(test.objects)
 			hasFalseSign := test.says == plainDone && answer.Reason != ""
 			if answer.State == Stuck || hasFalseSign || !regexp.MustCompile(test.says).MatchString(answer.String()) {
 				t.Errorf("want a healthy answer that matches %s, got the reason %q:\n%s", test.says, answer.Reason, answer)
+			}
+			for difference, input := range test.broken {
+				if answer := ask(input); answer.State != Stuck {
+					t.Errorf("want Stuck if %s, got:\n%s", difference, answer)
+				}
 			}
 		})
 	}
