@@ -227,6 +227,10 @@ func TestHealthyWorkloads(t *testing.T) {
 				"a server holds the quota":        {withText(behindQuota(5), "batch/v1, kind: Job, name: first", "apps/v1, kind: ReplicaSet, name: web")},
 				"the quota counts finished pods":  {withText(behindQuota(5), "requests.cpu=3", "count/pods=1")},
 				"the pod exceeds the whole quota": {withText(behindQuota(5), "requested: requests.cpu=3", "requested: requests.cpu=4")},
+				"its own first pod cannot start": {
+					withText(behindQuota(5), "completions: 1, parallelism: 1", "completions: 2, parallelism: 2"),
+					{jobPodYAML("second-0", "n1", 5, invalidImageStatus)},
+				},
 			},
 		},
 		{
