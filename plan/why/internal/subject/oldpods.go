@@ -81,8 +81,8 @@ func (p Pod) MakeRoom() fix.Commands {
 	case maxUnavailable == replicas:
 		return patch.With("the last available pod then stops before a new pod starts, as with Recreate. This means downtime")
 	case maxUnavailable > 1:
-		return patch.With("pods that are already unavailable count against the limit. Each rollout then keeps only %d of %d pods available",
-			replicas-maxUnavailable, replicas)
+		return patch.With("pods that are already unavailable count against the limit, and may stay unavailable. "+
+			"Each rollout then keeps only %d of %d pods available", replicas-maxUnavailable, replicas)
 	}
 	return patch.With("an old pod then stops before a new pod starts, so one fewer pod is available during a rollout")
 }
