@@ -41,7 +41,7 @@ func checkEnd(m *apply.Rollout) (found finding.List) {
 	case m.WaitsForDisk:
 		f := found.Add(finding.Failure, m.End.Reason, m.Ref,
 			"%s if the scheduler puts the pods on different nodes. %s", words.Incomplete(m.Ref), words.Cause(m.End))
-		f.Fix = "Use one replica with the strategy Recreate, or a ReadWriteMany volume."
+		f.Fix = fixForAttachedDisk(m)
 	case m.Ref.Kind == "ReplicaSet" && m.End.Reason == reasons.RolloutHeld:
 		// Real pods finish their work, and simulated pods do not. So this is no failure.
 		f := found.Add(finding.Warning, m.End.Reason, m.Ref, "%s", words.Diagnosis(m.End))
@@ -53,6 +53,17 @@ func checkEnd(m *apply.Rollout) (found finding.List) {
 		}
 	}
 	return found
+}
+
+// fixForAttachedDisk says how the pods get a volume that only one node can attach. The replicas and
+// the strategy of a workload do not move the pods of other workloads.
+func fixForAttachedDisk(m *apply.Rollout) string {
+	if m.OtherDiskUser == "" {
+		return "Use one replica with the strategy Recreate, or a ReadWriteMany volume."
+	}
+	return "Pod " + m.OtherDiskUser + " also mounts the volume, and does not belong to this workload. " +
+		"Use a ReadWriteMany volume, or run all pods that mount the volume on one node. " +
+		"For that, give each workload a required podAffinity that selects all these pods, with the topologyKey kubernetes.io/hostname."
 }
 
 // asksToDeletePodWithClaims reports whether the diagnosis needs the steps that keep data. It can

@@ -71,12 +71,36 @@ func (s *scene) steer(pod *corev1.Pod) {
 }
 
 // waitsForDisk reports whether a workload hangs since its volume is attached to another node.
-func (s *scene) waitsForDisk(m *member) bool {
+func (s *scene) waitsForDisk(m *member) bool { return len(s.attachErrors(m)) > 0 }
+
+// attachErrors returns the Multi-Attach errors of the first pod of a workload that has any.
+func (s *scene) attachErrors(m *member) []scheduling.Refusal {
 	if m.Desired == nil || m.IsDone() {
-		return false
+		return nil
 	}
 	cluster := scheduling.New(s.state(), nil)
-	return slices.ContainsFunc(objects.List[*corev1.Pod](s.state(), m.Ref.Namespace), func(pod *corev1.Pod) bool {
-		return pod.Spec.NodeName != "" && pod.Status.Phase == corev1.PodPending && s.memberOf(pod) == m && len(cluster.AttachedElsewhere(pod, pod.Spec.NodeName)) > 0
-	})
+	for _, pod := range objects.List[*corev1.Pod](s.state(), m.Ref.Namespace) {
+		if pod.Spec.NodeName == "" || pod.Status.Phase != corev1.PodPending || s.memberOf(pod) != m {
+			continue
+		}
+		if refusals := cluster.AttachedElsewhere(pod, pod.Spec.NodeName); len(refusals) > 0 {
+			return refusals
+		}
+	}
+	return nil
+}
+
+// otherDiskUser names a pod outside a workload that mounts a volume for which the workload waits.
+// That pod may hold the volume, or wait for it, too. The name is empty if there is no such pod.
+func (s *scene) otherDiskUser(m *member) string {
+	for _, refusal := range s.attachErrors(m) {
+		holders := objects.OfType[*corev1.Pod](refusal.Objects) // also of a disk that has no claim
+		for _, pod := range objects.List[*corev1.Pod](s.state(), m.Ref.Namespace) {
+			mounts := slices.Contains(holders, pod) || slices.Contains(world.ClaimNames(&pod.Spec), refusal.Key)
+			if mounts && !pods.IsFinished(pod) && s.memberOf(pod) != m {
+				return pod.Name
+			}
+		}
+	}
+	return ""
 }

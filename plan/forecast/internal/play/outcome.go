@@ -30,6 +30,7 @@ type Outcome struct {
 	HasNewPods       bool     // a controller has created a pod, or has tried to
 	IsCutOff         bool     // the simulation has used up its budget or its time
 	WaitsForDisk     bool     // a new pod is on another node than its volume
+	OtherDiskUser    string   // a pod outside the workload that mounts that volume, too
 	WaitsForDeletion bool     // the update strategy OnDelete keeps old pods
 	MissesDeadline   bool     // a Deployment exceeds its progress deadline on the way
 	Preempted        []string // the pods that make room for the new ones
@@ -53,6 +54,7 @@ func (o *Outcome) Earlier() plan.Object {
 // noteEvents reads from the history of the scene what the timeline of the pods does not show.
 func (s *scene) noteEvents(m *member, writes []sim.Write) {
 	m.WaitsForDisk, m.WaitsForDeletion = s.waitsForDisk(m), waitsForDeletion(s.get(m.Ref))
+	m.OtherDiskUser = s.otherDiskUser(m)
 	isLate := func(obj plan.Object) bool {
 		return objects.IsTooLate(obj) && obj.GetNamespace() == m.Ref.Namespace && obj.GetName() == m.Ref.Name
 	}
