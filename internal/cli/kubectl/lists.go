@@ -203,5 +203,8 @@ func SaveCommand() string {
 			names = append(names, cmp.Or(kind.ShortName, kind.Resource))
 		}
 	}
+	// A Lease shows which pod is the leader. A live cluster is asked for Leases only on demand, so
+	// the kinds above lack them.
+	names = append(names, "leases")
 	return "kubectl get -A -o yaml " + strings.Join(names, ",")
 }
