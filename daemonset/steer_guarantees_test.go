@@ -83,9 +83,13 @@ func TestGuaranteeSteerNoSpread(t *testing.T) {
 //
 // Definition: A pod whose failure the kubelet has reported for brokenAfter does not count.
 //
-// Definition: The failed replacement of an earlier template counts until an updated pod works, and
-// not for a revision that has a newer failing pod. Deleting the current ControllerRevision, or
-// recreating the DaemonSet after --cascade=orphan, counts as a change of the template.
+// Definition: A failed replacement from an earlier release still counts against maxUnavailable when
+// Steer considers an old pod that is down. It stops counting once a pod of the current template
+// works. It also does not count if the revision of that old pod has a failing pod that was created
+// after the replacement.
+//
+// Definition: Deleting the current ControllerRevision, or recreating the DaemonSet after
+// --cascade=orphan, counts as a change of the template.
 //
 // Limit: If a node fails during its replacement and gets no new pod, no object shows that failed
 // attempt. The next template can then cost further pods that are not ready. Repair or delete that
