@@ -19,6 +19,7 @@ func TestHealthyWorkloads(t *testing.T) {
 	moved := append(startingPods("ReplicaSet", 3, "web-aaaaa", "web-bbbbb", "web-ccccc"),
 		eventYAML("ReplicaSet/web", "Normal SuccessfulCreate", "Created pod", 6, 4, 0.2))
 	gone := []string{"web-ddddd", "web-eeeee", "web-fffff"}
+	givenUp := withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True'}]")
 	draining := deletedNamespace("NamespaceContentRemaining")
 	probeKill := eventYAML("Pod/web-aaaaa", "Normal Killing", "Container app failed liveness probe, will be restarted", 1, 0.6, 0.6)
 	withProbe := func(all objects) objects {
@@ -240,10 +241,7 @@ func TestHealthyWorkloads(t *testing.T) {
 			says:    `^On its way: .*cannot reach db`,
 			broken: neighbors{
 				"the database does not start": {failedMigration(), {startingDatabase(6)}},
-				"the Job has given up": {
-					withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True', reason: BackoffLimitExceeded}]"),
-					{startingDatabase(4)},
-				},
+				"the Job has given up":        {givenUp, {startingDatabase(4)}},
 			},
 		},
 		{
@@ -318,6 +316,17 @@ func TestHealthyWorkloads(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The earlier attempts of a Job are in the past only if the last container has exited with 0.
+func TestExitCodeSupersedesAttempts(t *testing.T) {
+	for exitCode, want := range []string{"app exited with code 1", "app exits with code 1"} {
+		all := append(failedMigration(), jobPodYAML("migrate-4", "n1", 0.2, exitedStatus("Running", exitCode, 0)))
+		all[0], all[1] = all[1], all[0] // ask about the first attempt
+		if answer := answerOf(evidenceCase{objects: all}.explain(t)); !strings.Contains(answer.Summary, want) {
+			t.Errorf("want %q after the exit code %d, got:\n%s", want, exitCode, answer)
+		}
 	}
 }
 
