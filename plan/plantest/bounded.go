@@ -4,12 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
-
-	"github.com/kubeplan/kubeplan/internal/generic"
-	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
@@ -38,15 +32,6 @@ func BoundedScope(s Subject, wrapper func(workloads.Kind) workloads.Kind) Scope 
 	return scope
 }
 
-// limits are what a spec allows. The first four are numbers of pods.
-type limits struct {
-	surge, unavailable, parallelism, partition int
-	strategy                                   string // empty for a rolling update
-	minReadySeconds                            int32
-}
-
-const recreate, onDelete = "Recreate", "OnDelete"
-
 func (l limits) within(stored limits) error {
 	raised := func(name string, from, to int) error {
 		if to <= from {
@@ -54,11 +39,10 @@ func (l limits) within(stored limits) error {
 		}
 		return fmt.Errorf("the wrapper raises the stored %s from %d to %d", name, from, to)
 	}
-	updatesPods := l.surge+l.unavailable > 0 // not with OnDelete, or a partition that holds all pods
 	switch {
-	case updatesPods && l.strategy != stored.strategy && stored.strategy != "":
+	case l.updatesPods() && l.strategy != stored.strategy && stored.strategy != rollingUpdateType:
 		return fmt.Errorf("the wrapper replaces the stored strategy %s", stored.strategy)
-	case updatesPods && l.partition < stored.partition:
+	case l.updatesPods() && l.partition < stored.partition:
 		return fmt.Errorf("the wrapper lowers the stored partition from %d to %d", stored.partition, l.partition)
 	case l.minReadySeconds < stored.minReadySeconds:
 		return fmt.Errorf("the wrapper lowers the stored minReadySeconds from %d to %d", stored.minReadySeconds, l.minReadySeconds)
@@ -66,50 +50,6 @@ func (l limits) within(stored limits) error {
 	return errors.Join(
 		raised("maxSurge", stored.surge, l.surge),
 		raised("maxUnavailable", stored.unavailable, l.unavailable),
-		raised("parallelism", stored.parallelism, l.parallelism),
+		raised("parallelism", int(stored.parallelism), int(l.parallelism)),
 	)
-}
-
-// limitsOf returns the limits of a workload, for the size of the shown workload.
-func limitsOf(workload plan.Object, shown Snapshot) (l limits) {
-	size := 0
-	switch w := generic.DeepCopy(workload).(type) {
-	case *appsv1.ReplicaSet:
-		l.minReadySeconds = w.Spec.MinReadySeconds
-	case *appsv1.Deployment:
-		w.Spec.Replicas = shown.Workload.(*appsv1.Deployment).Spec.Replicas
-		desired, most, least := deploymentLimits(w)
-		size, l.surge, l.unavailable, l.minReadySeconds = desired, most-desired, desired-least, w.Spec.MinReadySeconds
-		if w.Spec.Strategy.Type == recreate {
-			l.strategy = recreate
-		}
-	case *appsv1.DaemonSet:
-		nodes := countDaemonPods(shown, nil)
-		nodes.ds, size, l.minReadySeconds = w, nodes.desired, w.Spec.MinReadySeconds
-		if w.Spec.UpdateStrategy.Type == onDelete {
-			l.strategy = onDelete
-		} else {
-			l.unavailable, l.surge = nodes.limits(size)
-		}
-	case *appsv1.StatefulSet:
-		size = int(generic.Deref(shown.Workload.(*appsv1.StatefulSet).Spec.Replicas, 1))
-		l.minReadySeconds = w.Spec.MinReadySeconds
-		rolling := generic.Deref(w.Spec.UpdateStrategy.RollingUpdate, appsv1.RollingUpdateStatefulSetStrategy{})
-		switch w.Spec.UpdateStrategy.Type {
-		case recreate:
-			l.strategy, l.unavailable = recreate, size
-		case onDelete:
-			l.strategy = onDelete
-		default:
-			l.partition = min(size, int(generic.Deref(rolling.Partition, 0)))
-			rounded, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxUnavailable, size, false)
-			l.unavailable = min(max(1, rounded), size-l.partition)
-		}
-	case *batchv1.Job:
-		l.parallelism = int(generic.Deref(w.Spec.Parallelism, 1))
-	case *batchv1.CronJob:
-		l.parallelism = int(generic.Deref(w.Spec.JobTemplate.Spec.Parallelism, 1))
-	}
-	l.surge, l.unavailable = min(l.surge, size), min(l.unavailable, size)
-	return l
 }
