@@ -84,7 +84,9 @@ func limitsOfStatefulSet(sts *appsv1.StatefulSet, shown Snapshot) limits {
 		rolling := generic.Deref(sts.Spec.UpdateStrategy.RollingUpdate, appsv1.RollingUpdateStatefulSetStrategy{})
 		l.partition = min(int(generic.Deref(rolling.Partition, 0)), size)
 		rounded, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxUnavailable, size, false) // 0 if it is unset
-		l.unavailable = min(max(1, rounded), size-l.partition)
+		if l.partition < size {
+			l.unavailable = min(max(1, rounded), size) // an unavailable pod below the partition counts, too
+		}
 	}
 	return l
 }

@@ -135,7 +135,7 @@ func (s Subject) checkSubsets(t *rapid.T) {
 		}
 		after = after.refresh()
 		if err := s.Step(before, after); err != nil {
-			violation.Fatal(t, fmt.Errorf("after %q: %w\nThe plan is\n%s\nIt is made for %#v", a, err, text(result), before))
+			violation.Fatal(t, fmt.Errorf("%w\nThe plan is\n%s\nIt is made for %#v", blameWrite(a, err), text(result), before))
 		}
 	}
 }
