@@ -121,7 +121,11 @@ func (s Subject) checkInvalid(t *rapid.T) {
 	} else {
 		s.Invalid[mistake](&at)
 	}
-	result, err := s.Kind(at.Policy).Plan(at.Workload, workloads.Observed{Now: at.Now, List: list})
+	observed := workloads.Observed{Now: at.Now, List: list}
+	if mistake != missing && s.wrapped != nil && !s.wrapped.callsPlanner(at.Policy, at.Workload, observed) {
+		return // only the planner validates, and a wrapper may return before it
+	}
+	result, err := s.Kind(at.Policy).Plan(at.Workload, observed)
 	if !slices.ContainsFunc(fieldErrors(err), func(e *field.Error) bool { return e.Field == mistake }) {
 		t.Fatalf("%s is invalid, so Plan has to return a field.ErrorList as an aggregate that names it, but the error is: %v",
 			mistake, err)

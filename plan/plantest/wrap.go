@@ -48,7 +48,7 @@ import (
 // wrapper that changes the template must delete the annotation from its copy.
 //
 // Wrap removes the mistakes in the spec and in the policy from Invalid, because a wrapper may
-// overwrite them.
+// overwrite them. For the other mistakes, a wrapper that calls the planner has to return its error.
 func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 	w := wrapped{s, wrapper, new(atomic.Pointer[sight])}
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
