@@ -59,6 +59,7 @@ func withOneEdit(scope plantest.Scope) plantest.Scope {
 const (
 	repeatsRandom = `To reproduce, specify -run="TestCounterexamples.*" -rapid.seed=\d+`
 	repeatsSearch = `To reproduce, specify -run="TestCounterexamples"`
+	showsStart    = `from Subject.Start\s+ReplicaSet web: .*replicas=2`
 	annotates     = `\d\. edit: kubectl annotate rs web bug=on`
 	showsPanic    = `panic: a bug\s+at .*output_test.go:\d+`
 )
@@ -85,11 +86,11 @@ var failing = map[string]struct {
 	},
 	"a cycle": {
 		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(neverRests)), 1000) },
-		want: []string{`"kind":"ReplicaSet"`, annotates, "these steps repeat", repeatsSearch},
+		want: []string{showsStart, annotates, "these steps repeat", repeatsSearch},
 	},
 	"a panic in a state": {
 		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(panics)), 1000) },
-		want: []string{`"kind":"ReplicaSet"`, annotates, showsPanic, repeatsSearch},
+		want: []string{showsStart, annotates, showsPanic, repeatsSearch},
 	},
 	"an invalid Start": {
 		run: func(t *testing.T) {
@@ -152,7 +153,7 @@ func checkOutput(output string, want []string) error {
 	if lines := strings.Count(output, "\n"); lines > 50 || len(output) > 5000 {
 		errs = append(errs, fmt.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output)))
 	}
-	for _, needless := range []string{"goroutine ", "[rapid] draw", "fault: ", "lag: ", "$ "} {
+	for _, needless := range []string{"goroutine ", "[rapid] draw", "fault: ", "lag: ", "$ ", `"metadata":`} {
 		if strings.Contains(output, needless) {
 			errs = append(errs, fmt.Errorf("the output has %q", needless))
 		}

@@ -3,10 +3,6 @@ package plantest
 import (
 	"fmt"
 	"strings"
-	"time"
-
-	"github.com/kubeplan/kubeplan/internal/generic"
-	"github.com/kubeplan/kubeplan/plan"
 )
 
 const scriptTitle = "The history as a script, to read and not to run:"
@@ -18,15 +14,10 @@ type script struct {
 	steps int
 }
 
-// startScript begins with the objects of Subject.Start.
-func startScript(start []plan.Object) *script {
-	s := &script{lines: []string{"the cluster at " + Epoch.Format(time.RFC3339Nano) + ", from Subject.Start"}}
-	for _, obj := range start {
-		kind, withKind := plan.KindOf(obj), generic.DeepCopy(obj)
-		withKind.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind())
-		s.note("  " + compact(withKind))
-	}
-	return s
+// startScript begins with the cluster that has the objects of Subject.Start.
+func startScript(first Snapshot) *script {
+	title, objects, _ := strings.Cut(first.GoString(), "\n")
+	return &script{lines: []string{title + ", from Subject.Start", objects}}
 }
 
 // step tells an event, and what a host has written in it.
