@@ -88,6 +88,7 @@ func TestSearchWithSmallScheme(t *testing.T) {
 		"an unstructured Deployment": {setUp: with(schemeOf(core), listsAndPatches(webDeployment), hasPod)},
 		"an unstructured Job":        {setUp: with(schemeOf(core), listsAndPatches(aJob+jobSpec))},
 		"an initial Secret":          {setUp: with(schemeOf(), createsWidget, hasSecret)},
+		"two kinds of one group":     {setUp: with(schemeOf(), steps{applies(newWidget), applies(aGadget + "spec: {size: 1}")}.run)},
 		"a list of Nodes":            {setUp: with(schemeOf(), listsNodes)},
 
 		"a pod without core":        {setUp: with(schemeOf(apps), creates(webPod)), report: "corev1.AddToScheme"},
