@@ -3,6 +3,7 @@ package wrappertest
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -73,7 +74,7 @@ func TestMutantsOfIntent(t *testing.T) {
 		want  string
 	}{
 		"the surge has no limit":            {surgeScope(switchedOff), "adds more than one pod"},
-		"a maxSurge of 0 becomes 1":         {surgeScope(forgetsZero), "guarantee MaxSurge"},
+		"a maxSurge of 0 becomes 1":         {surgeScope(forgetsZero), "raises the stored maxSurge from 0 to 1"},
 		"a percentage has no limit":         {surgeScope(forgetsPercentages), "adds more than one pod"},
 		"a manifest has no limit":           {manifestScope(t, switchedOff), "adds more than one pod"},
 		"no hibernation":                    {hibernateScope(switchedOff), "a pod is active"},
@@ -116,16 +117,19 @@ func TestReadmeShowsTheFailureOfAMutant(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown := regexp.MustCompile("\n3\\. [^`]*").FindString(string(readme))
+	shown := regexp.MustCompile("(?m)^the wrapper raises [^`]*").FindString(string(readme))
+	if shown == "" {
+		t.Fatal("the README shows no failure")
+	}
 
-	scope := surgeScope(forgetsZero)
-	scope.Budget = plantest.Budget{Edits: 2}
-	_, found := plantest.Explore(scope, 10_000)
-	if found == nil {
-		t.Fatal("the mutant is not found")
+	histories := plantest.Histories(plantest.BoundedScope(plantest.Deployments(), forgetsZero))
+	for seed := range 500 {
+		if err := violation.Catch(histories.Check).Example(seed); err != nil {
+			if slices.Equal(strings.Fields(err.Error()), strings.Fields(shown)) {
+				return
+			}
+			t.Log(err)
+		}
 	}
-	hashes := regexp.MustCompile(`web(-\w+)+`) // they depend on the version of k8s.io/api
-	if shown == "" || !strings.Contains(hashes.ReplaceAllString(found.Script, ""), hashes.ReplaceAllString(shown, "")) {
-		t.Errorf("the README shows%s\nand the failure is\n%s", shown, found.Script)
-	}
+	t.Errorf("no history fails with\n%s", shown)
 }

@@ -26,7 +26,7 @@ func TestIdlestFirst(t *testing.T) {
 func FuzzIdlestFirst(f *testing.F) { plantest.Fuzz(f, idlestScope(idlestFirst)) }
 
 func idlestScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
-	scope := plantest.WrapperScope(plantest.ReplicaSets(), wrapper)
+	scope := plantest.BoundedScope(plantest.ReplicaSets(), wrapper)
 
 	// No drawn pod has the annotation, so an edit adds it.
 	addSessions := func(pod *corev1.Pod) { metav1.SetMetaDataAnnotation(&pod.ObjectMeta, sessions, "9") }

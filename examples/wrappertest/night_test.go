@@ -29,7 +29,7 @@ func FuzzPauseAtNight(f *testing.F) { plantest.Fuzz(f, nightScope(pauseAtNight))
 func nightScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	plain := plantest.Deployments()
 	plain.Calendar = true // the wrapper reads the time
-	scope := plantest.WrapperScope(plain, wrapper)
+	scope := plantest.BoundedScope(plain, wrapper)
 
 	// This is what the wrapper is meant to do: no rollout begins at night, and each one ends by day.
 	bounds, goalAsShown := scope.Step, scope.Goal
