@@ -20,6 +20,8 @@ func TestHealthyWorkloads(t *testing.T) {
 		eventYAML("ReplicaSet/web", "Normal SuccessfulCreate", "Created pod", 6, 4, 0.2))
 	gone := []string{"web-ddddd", "web-eeeee", "web-fffff"}
 	givenUp := withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True'}]")
+	server := podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))
+	dailyCrash := notReady(sixthRestart(6*24*60, 24*60))
 	draining := deletedNamespace("NamespaceContentRemaining")
 	probeKill := eventYAML("Pod/web-aaaaa", "Normal Killing", "Container app failed liveness probe, will be restarted", 1, 0.6, 0.6)
 	withProbe := func(all objects) objects {
@@ -215,7 +217,7 @@ func TestHealthyWorkloads(t *testing.T) {
 				"that pod cannot start": {behindOwnPod(invalidImageStatus)},
 				"another pod would still fill the node": {
 					behindOwnPod(readyFor(8, "")),
-					withText(objects{podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))}, "image:", "resources: {requests: {cpu: 2}}, image:"),
+					withText(objects{server}, "image:", "resources: {requests: {cpu: 2}}, image:"),
 				},
 			},
 		},
@@ -224,8 +226,10 @@ func TestHealthyWorkloads(t *testing.T) {
 			objects: []objects{behindQuota(5)},
 			says:    `^On its way: ResourceQuota batch(?s:.*)such as first-1`,
 			broken: neighbors{
-				"the other pod cannot start":      {withText(behindQuota(5), readyFor(5, ""), invalidImageStatus)},
-				"a server holds the quota":        {withText(behindQuota(5), "batch/v1, kind: Job, name: first", "apps/v1, kind: ReplicaSet, name: web")},
+				"the other pod cannot start": {withText(behindQuota(5), readyFor(5, ""), invalidImageStatus)},
+				"a server holds the quota": {
+					withText(behindQuota(5), "batch/v1, kind: Job, name: first", "apps/v1, kind: ReplicaSet, name: web"),
+				},
 				"the quota counts finished pods":  {withText(behindQuota(5), "requests.cpu=3", "count/pods=1")},
 				"the pod exceeds the whole quota": {withText(behindQuota(5), "requested: requests.cpu=3", "requested: requests.cpu=4")},
 				"its own first pod cannot start": {
@@ -270,15 +274,15 @@ func TestHealthyWorkloads(t *testing.T) {
 		},
 		{
 			name:    "a container that crashes once a day starts again",
-			objects: []objects{notReady(sixthRestart(6*24*60, 24*60))},
+			objects: []objects{dailyCrash},
 			says:    `^On its way: container app`,
 			broken: neighbors{
-				"it was not ready before the crash": {withText(notReady(sixthRestart(6*24*60, 24*60)), "lastTransitionTime", "lastProbeTime")},
+				"it was not ready before the crash": {withText(dailyCrash, "lastTransitionTime", "lastProbeTime")},
 			},
 		},
 		{
 			name:    "a probe kills a container once a day",
-			objects: []objects{withProbe(notReady(sixthRestart(6*24*60, 24*60))), {probeKill}},
+			objects: []objects{withProbe(dailyCrash), {probeKill}},
 			says:    `^On its way: .*liveness probe`,
 			broken:  neighbors{"it does so every 15 minutes": {withProbe(notReady(sixthRestart(90, 15))), {probeKill}}},
 		},
@@ -288,7 +292,7 @@ func TestHealthyWorkloads(t *testing.T) {
 			says:    `^On its way: .*grace period`,
 			broken: neighbors{
 				"the grace period is over":   {{draining, stoppingPod(8)}},
-				"nobody has deleted the pod": {{draining, podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))}},
+				"nobody has deleted the pod": {{draining, server}},
 				"an API does not answer":     {{deletedNamespace("NamespaceDeletionDiscoveryFailure"), stoppingPod(15)}},
 			},
 		},

@@ -16,7 +16,8 @@ func TestQueueNeedsProgress(t *testing.T) {
 	ended := func(phase string, exitCode int, ago float64) string {
 		return jobPodYAML("first-2", "n1", days, exitedStatus(phase, exitCode, ago))
 	}
-	smallJob := withText([]string{jobYAML("small", 1, 1, "active: 1"), jobPodYAML("small-1", "n1", 1, readyFor(1, ""))}, "cpu: 3", "cpu: 1m")
+	newJob := []string{jobYAML("small", 1, 1, "active: 1"), jobPodYAML("small-1", "n1", 1, readyFor(1, ""))}
+	smallJob := withText(newJob, "cpu: 3", "cpu: 1m")
 	ofCronJob := func(jobs []string) []string {
 		const owner = "ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: sync, uid: sync, controller: true}]"
 		cronJob := fmt.Sprintf(`{apiVersion: batch/v1, kind: CronJob, metadata: {name: sync, namespace: shop, uid: sync},

@@ -24,7 +24,7 @@ func addQueue(p subject.Pod, refusal quotaRefusal, full *finding.Finding) {
 	if at := slices.IndexFunc(own, works); at >= 0 {
 		full.Add("the next pod can start when a running pod of the Job ends")
 		full.Transient = true
-		// A Job with a working pod is on its way. But the pod of a CronJob may be of an earlier run.
+		// A Job with a working pod is on its way. But a CronJob's pod may be of an earlier run.
 		if _, isCronJob := p.Workload.(*batchv1.CronJob); isCronJob {
 			requireProgress(p, refusal, own[at], full)
 		}

@@ -193,10 +193,10 @@ func scalesDownSlowly(hpa plan.Object) bool {
 	return !isSet || seconds >= int64(throttledInterval.Seconds())
 }
 
-// scalesDownOften reports whether an autoscaler keeps following a falling load. It takes the highest
-// recommendation in its stabilization window, so only its first step down waits. The next steps can
-// follow within seconds, and a busy recorder drops their events. A single scale-down does not count,
-// because it would hide a long fight.
+// scalesDownOften reports whether an autoscaler keeps following a falling load. It takes the
+// highest recommendation in its stabilization window, so only its first step down waits. The next
+// steps can follow within seconds, and a busy recorder drops their events. A single scale-down does
+// not count, because it would hide a long fight.
 func scalesDownOften(cluster *subject.Cluster, hpa plan.Object) bool {
 	return slices.ContainsFunc(cluster.Events(hpa), func(event *corev1.Event) bool {
 		return strings.HasSuffix(event.Message, "All metrics below target") && subject.TimesSeen(event) >= manyTurns

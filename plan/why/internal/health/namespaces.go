@@ -14,8 +14,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
-// waitsForGracePeriod reports whether a deleted namespace reports no failure, and all its pods still
-// have time to stop.
+// waitsForGracePeriod reports whether a deleted namespace reports no failure, and all its pods
+// still have time to stop.
 func waitsForGracePeriod(cluster *subject.Cluster, namespace plan.Object) bool {
 	// The other conditions, such as NamespaceContentRemaining, are also true in a healthy deletion.
 	isFailure := func(c Condition) bool { return c.Status == "true" && strings.HasSuffix(c.Type, "Failure") }
@@ -33,8 +33,9 @@ func waitsForGracePeriod(cluster *subject.Cluster, namespace plan.Object) bool {
 	return !slices.ContainsFunc(remaining, isOverdue)
 }
 
-// controllerMaySleep reports whether the namespace controller may not have noticed that the pods are
-// gone. It looks again after half of their grace period, which only the remaining workloads show.
+// controllerMaySleep reports whether the namespace controller may not have noticed that the pods
+// are gone. It looks again after half of their grace period, which only the remaining workloads
+// show.
 func controllerMaySleep(cluster *subject.Cluster, namespace plan.Object) bool {
 	elapsedSeconds := int64(cluster.Since(namespace.GetDeletionTimestamp().Time).Seconds())
 	return slices.ContainsFunc(cluster.List("", namespace.GetName()), func(obj plan.Object) bool {
