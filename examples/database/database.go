@@ -1,0 +1,167 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc32"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+)
+
+// The SQL suits SQLite and PostgreSQL. Keep the type TEXT, since JSONB rewrites what it stores.
+const createTables = `
+CREATE TABLE IF NOT EXISTS kubeplan_objects (uid TEXT PRIMARY KEY, name TEXT NOT NULL, object TEXT NOT NULL, checksum TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT NOT NULL, objects INTEGER NOT NULL, token TEXT NOT NULL)`
+
+// ErrOutdated means that another program has saved, that a backup was restored, or that a failed
+// save has reached the database after all.
+var ErrOutdated = errors.New("the database has changed since the last successful load or save: stop any other host, and restart")
+
+// Database keeps the store of a local host in SQL, with one row for each object. Other programs may
+// read the rows, which include Secrets. Only one program may run a host on them: the database is no
+// lock, so two hosts could both start a pod or wipe a disk. It is not safe for concurrent use.
+type Database struct {
+	db    *sql.DB
+	store *apiserver.Server
+	token string                 // identifies the last save. A version would repeat after a restore.
+	saved map[string]plan.Object // by UID
+}
+
+// Load creates the tables if they are missing, and reads the last save into the store of a new host.
+// After an error, the store and the rows are unchanged.
+func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, error) {
+	if _, err := db.ExecContext(ctx, createTables); err != nil {
+		return nil, fmt.Errorf("cannot create the tables: %w", err)
+	}
+	tx, err := db.BeginTx(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	defer tx.Rollback()
+	// The update only takes a lock, and so waits for a save that a killed program has already sent.
+	const lock = `INSERT INTO kubeplan_store VALUES (1, '1', 0, '') ON CONFLICT (id) DO UPDATE SET id = 1 RETURNING version, objects, token`
+	var version, token string
+	var count int
+	if err := tx.QueryRowContext(ctx, lock).Scan(&version, &count, &token); err != nil {
+		return nil, fmt.Errorf("cannot read kubeplan_store: %w", err)
+	}
+	items, err := readRows(ctx, tx)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read kubeplan_objects: %w", err)
+	}
+	if len(items) != count { // without the row of a claim, Reclaim would wipe its disk
+		return nil, fmt.Errorf("kubeplan_objects has %d rows, but kubeplan_store counts %d: restore both tables", len(items), count)
+	}
+	metadata := map[string]string{"resourceVersion": version}
+	list, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "metadata": metadata, "items": items})
+	if err := errors.Join(err, tx.Commit()); err != nil {
+		return nil, err
+	}
+	if err := store.UnmarshalJSON(list); err != nil {
+		return nil, fmt.Errorf("kubeplan_store, version %q: %w", version, err)
+	}
+	saved, err := objectsByUID(store)
+	return &Database{db: db, store: store, token: token, saved: saved}, err
+}
+
+func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {
+	rows, err := tx.QueryContext(ctx, `SELECT uid, name, object, checksum FROM kubeplan_objects`)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	items := []json.RawMessage{}
+	for rows.Next() {
+		var uid, name, object, sum string
+		if err := rows.Scan(&uid, &name, &object, &sum); err != nil {
+			return nil, fmt.Errorf("the row %q (%q): %w", uid, name, err)
+		}
+		// Valid JSON proves little: a StatefulSet with a damaged key "replicas" would scale down.
+		if got := checksum(uid, object); got != sum {
+			return nil, fmt.Errorf("the row %q (%q) is damaged: its checksum is %q, not %q: restore both tables", uid, name, got, sum)
+		}
+		items = append(items, json.RawMessage(object))
+	}
+	return items, rows.Err()
+}
+
+// Save writes the objects that have changed, in one transaction. After an error, start no pod and
+// wipe no disk until a later Save succeeds. After ErrOutdated, none will: end the program.
+func (d *Database) Save(ctx context.Context) error {
+	objects, err := objectsByUID(d.store)
+	if err != nil {
+		return err
+	}
+	tx, err := d.db.BeginTx(ctx, nil)
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback()
+	// The token changes even if no object has. So an outdated host gets its error before a wipe.
+	const advance = `UPDATE kubeplan_store SET version = $1, objects = $2, token = $3 WHERE token = $4 RETURNING token`
+	var token string
+	err = tx.QueryRowContext(ctx, advance, d.store.Version(), len(objects), rand.Text(), d.token).Scan(&token)
+	if errors.Is(err, sql.ErrNoRows) {
+		return ErrOutdated
+	} else if err != nil {
+		return err
+	}
+	if err := d.writeRows(ctx, tx, objects); err != nil {
+		return err
+	}
+	if err := tx.Commit(); err != nil {
+		return err
+	}
+	d.token, d.saved = token, objects
+	return nil
+}
+
+func (d *Database) writeRows(ctx context.Context, tx *sql.Tx, objects map[string]plan.Object) error {
+	// The store replaces an object to change it, so compare the pointers. A resourceVersion can repeat.
+	for uid, obj := range d.saved {
+		if obj == objects[uid] {
+			continue
+		}
+		if _, err := tx.ExecContext(ctx, `DELETE FROM kubeplan_objects WHERE uid = $1`, uid); err != nil {
+			return fmt.Errorf("cannot delete the row of %q: %w", plan.RefTo(obj), err)
+		}
+	}
+	for uid, obj := range objects {
+		if obj == d.saved[uid] {
+			continue
+		}
+		name := plan.RefTo(obj).String()
+		data, err := json.Marshal(obj)
+		if err != nil {
+			return fmt.Errorf("cannot encode %q: %w", name, err)
+		}
+		const insert = `INSERT INTO kubeplan_objects (uid, name, object, checksum) VALUES ($1, $2, $3, $4)`
+		if _, err := tx.ExecContext(ctx, insert, uid, name, string(data), checksum(uid, string(data))); err != nil {
+			return fmt.Errorf("cannot write the row of %q: %w", name, err)
+		}
+	}
+	return nil
+}
+
+func objectsByUID(store *apiserver.Server) (map[string]plan.Object, error) {
+	objects := map[string]plan.Object{}
+	for _, kind := range store.Kinds() {
+		for _, obj := range store.List(kind, "") {
+			uid := string(obj.GetUID())
+			if other := objects[uid]; other != nil { // Store.Load keeps the UID from another store
+				return nil, fmt.Errorf("%q and %q have the same UID: load one of them without it", plan.RefTo(other), plan.RefTo(obj))
+			}
+			objects[uid] = obj
+		}
+	}
+	return objects, nil
+}
+
+func checksum(uid, object string) string {
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(uid+object)))
+}
