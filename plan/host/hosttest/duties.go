@@ -179,13 +179,11 @@ func checkStatus(s store) error {
 }
 
 func checkDeletion(s store) error {
-	bound := s.pod("-bound")
-	bound.Spec.NodeName = "hosttest"
-	if _, err := deleteInSteps(s, bound); err != nil {
+	if _, err := deleteInSteps(s, s.boundPod()); err != nil {
 		return fmt.Errorf("a pod has a node: %w", err)
 	}
 	tracked := s.pod("-finalizer")
-	tracked.Finalizers = []string{"example.com/hosttest"}
+	tracked.Finalizers = []string{finalizer}
 	tracked, err := deleteInSteps(s, tracked)
 	if err != nil {
 		return fmt.Errorf("a pod has a finalizer: %w", err)

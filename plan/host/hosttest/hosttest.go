@@ -8,9 +8,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
@@ -46,12 +44,10 @@ func TestStore(ctx context.Context, server host.Server, view host.View) error {
 // TestConditionalDelete writes pods whose names begin with "hosttest-" to the namespace "default".
 func TestConditionalDelete(ctx context.Context, server host.Server) error {
 	s := store{ctx: ctx, server: server, name: "hosttest-conditional"}
-	bound := s.pod("-bound") // a store may delete such a pod in another way
-	bound.Spec.NodeName = "hosttest"
 	if err := checkConditionalDelete(s, s.pod("")); err != nil {
 		return fmt.Errorf("a pod without a node: %w", err)
 	}
-	if err := checkConditionalDelete(s, bound); err != nil {
+	if err := checkConditionalDelete(s, s.boundPod()); err != nil { // a store may delete it in another way
 		return fmt.Errorf("a pod with a node: %w", err)
 	}
 	return nil
@@ -130,28 +126,6 @@ func (s store) eventually(check func() error) error {
 			return err
 		case <-time.After(10 * time.Millisecond):
 		}
-	}
-}
-
-func (s store) replicaSet(suffix string) *appsv1.ReplicaSet {
-	pod := s.pod(suffix)
-	return &appsv1.ReplicaSet{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ReplicaSet"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
-		Spec: appsv1.ReplicaSetSpec{
-			Replicas: new(int32(0)),
-			Selector: &metav1.LabelSelector{MatchLabels: pod.Labels},
-			Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels}, Spec: pod.Spec},
-		},
-	}
-}
-
-func (s store) pod(suffix string) *corev1.Pod {
-	name := s.name + suffix
-	return &corev1.Pod{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: map[string]string{"app": name}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "none"}}},
 	}
 }
 
