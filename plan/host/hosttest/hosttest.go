@@ -1,4 +1,5 @@
-// Package hosttest tests the store of a host, as [testing/fstest] tests a file system.
+// Package hosttest tests the store of a host, as [testing/fstest] tests a file system. Run all
+// three checks: [TestStore], [TestAdmission] and [TestConditionalDelete].
 package hosttest
 
 import (
@@ -15,10 +16,15 @@ import (
 	"github.com/kubeplan/kubeplan/plan/host"
 )
 
-// TestStore checks that a store does the eight duties that package [host] lists. The error names
-// each duty that the store breaks, and what happened. Typical use in a test is:
+// TestStore checks that a store does the first eight duties that package [host] lists. The error
+// names each duty that the store breaks, and what happened. A store that passes only TestStore can
+// still lose data, so also run [TestAdmission] and [TestConditionalDelete]:
 //
-//	if err := hosttest.TestStore(t.Context(), server, view); err != nil {
+//	if err := errors.Join(
+//		hosttest.TestStore(t.Context(), server, view),
+//		hosttest.TestAdmission(t.Context(), server),
+//		hosttest.TestConditionalDelete(t.Context(), server),
+//	); err != nil {
 //		t.Fatal(err)
 //	}
 //
@@ -26,12 +32,45 @@ import (
 // "default", and leaves some behind. So use an empty store on which no planner runs. The view and
 // the garbage collector may lag: TestStore waits up to 10 seconds for each, or until ctx is done.
 // If your host collects garbage in its loop, let server do that after each Send.
+//
+// None of the three checks covers the following, so write your own tests:
+//
+//   - [plan.Bind], and the field Live of a [plan.Update]
+//   - that a write changes only what differs between Before and After
+//   - grace periods, the deletion of a finished pod, and the propagations Orphan and Foreground
+//   - generateName, a missing namespace or kind, and a namespace that is being deleted
+//   - who may write a status, and all writes that do not go through Send
+//   - several actions in one Send, concurrent writes, and what survives a crash
 func TestStore(ctx context.Context, server host.Server, view host.View) error {
 	var errs []error
 	for i, duty := range duties {
 		s := store{ctx, server, view, fmt.Sprintf("hosttest-%d", i+1)}
 		if err := duty.check(s); err != nil {
 			errs = append(errs, fmt.Errorf("duty %d, %s: %w", i+1, duty.name, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// TestAdmission checks the ninth duty that package [host] lists: the store admits the writes of
+// users as an API server does. The error has a line for each write that the store handles wrongly.
+// The example has two functions that follow all these rules. [TestStore] says what is not checked.
+//
+// TestAdmission sends the writes of users as [plan.Create] and [plan.Update]. If your users write in
+// another way, let server take that way. A refusal must be the error Invalid, BadRequest or
+// Forbidden. Of the many rules for a valid object, only four are tried.
+//
+// It writes the six kinds of workload, pods, a claim and a ControllerRevision to the namespace
+// "default", and leaves them behind. Their names begin with "hosttest-". So use a store on which no
+// planner runs, and use it only once. The other two checks may share that store.
+func TestAdmission(ctx context.Context, server host.Server) error {
+	var errs []error
+	for i, rule := range admissionRules {
+		for j, check := range rule.checks {
+			s := store{ctx: ctx, server: server, name: fmt.Sprintf("hosttest-9-%d-%d", i+1, j+1)}
+			if err := check(s); err != nil {
+				errs = append(errs, fmt.Errorf("duty 9, %s: %w", rule.name, err))
+			}
 		}
 	}
 	return errors.Join(errs...)

@@ -1,0 +1,110 @@
+package hosttest_test
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/host"
+	"github.com/kubeplan/kubeplan/plan/host/hosttest"
+	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+)
+
+// admitCreate returns what an API server would store for a new object, or its refusal. Your store
+// first makes a name from generateName, and afterward assigns the UID and the resourceVersion.
+func admitCreate(now time.Time, sent plan.Object) (plan.Object, error) {
+	obj, err := new(apiserver.Server).Create(now, sent)
+	if err != nil {
+		return nil, err
+	}
+	obj.SetUID("") // each new Server chooses the same one
+	obj.SetResourceVersion("")
+	if job, isJob := obj.(*batchv1.Job); isJob && (job.Spec.ManualSelector == nil || !*job.Spec.ManualSelector) {
+		job.Spec.Selector = nil // the planner generates it and these labels, with the right UID
+		for _, label := range []string{batchv1.ControllerUidLabel, "controller-uid", batchv1.JobNameLabel, "job-name"} {
+			delete(job.Spec.Template.Labels, label)
+		}
+	}
+	return obj, nil
+}
+
+// admitUpdate does the same for an edit. sent is the whole object, so first apply a patch. Write the
+// result only if the stored object still has the resourceVersion of the result.
+func admitUpdate(stored, sent plan.Object) (plan.Object, error) {
+	var scratch apiserver.Server
+	if err := scratch.Load(stored); err != nil {
+		return nil, err
+	}
+	edited := sent.DeepCopyObject().(plan.Object)
+	edited.SetResourceVersion("") // scratch has its own versions
+	obj, err := scratch.Update(edited)
+	if err == nil {
+		obj.SetResourceVersion(cmp.Or(sent.GetResourceVersion(), stored.GetResourceVersion()))
+	}
+	return obj, err
+}
+
+// table stands for your store. Do not copy it: it has only what TestAdmission needs.
+type table struct {
+	rows   map[string]plan.Object
+	writes int
+}
+
+func (t *table) write(action plan.Action) (obj plan.Object, err error) {
+	t.writes++
+	stored := t.rows[action.Target().String()]
+	switch action := action.(type) {
+	case plan.Create:
+		if obj, err = admitCreate(time.Now(), action.Object); err != nil {
+			return nil, err
+		}
+		obj.SetUID(types.UID(fmt.Sprint("row-", t.writes)))
+	case plan.Update:
+		if obj, err = admitUpdate(stored, action.After); err != nil {
+			return nil, err
+		}
+		if obj.GetResourceVersion() != stored.GetResourceVersion() {
+			return nil, apiserver.Modified(action.Target())
+		}
+	case plan.Delete:
+		obj = stored
+		obj.SetDeletionTimestamp(new(metav1.Now()))
+	}
+	obj.SetResourceVersion(strconv.Itoa(t.writes))
+	t.rows[plan.RefTo(obj).String()] = obj
+	return obj, nil
+}
+
+func (t *table) Send(_ context.Context, actions []plan.Action) []host.Answer {
+	answers := make([]host.Answer, len(actions))
+	for i, action := range actions {
+		answers[i].Object, answers[i].Err = t.write(action)
+	}
+	return answers
+}
+
+func (t *table) Get(_ context.Context, ref plan.Ref) (plan.Object, error) {
+	if obj := t.rows[ref.String()]; obj != nil {
+		return obj, nil
+	}
+	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: ref.Kind}, ref.Name)
+}
+
+func (t *table) Record(plan.Event) {}
+
+// A store borrows its admission from the simulated API server. Copy admitCreate and admitUpdate, and
+// call them for each Create and each Update, from users and from plans.
+func ExampleTestAdmission() {
+	store := &table{rows: map[string]plan.Object{}}
+	fmt.Println(hosttest.TestAdmission(context.Background(), store))
+	// Output: <nil>
+}
