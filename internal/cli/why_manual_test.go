@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -50,10 +49,7 @@ spec:
 // TestScriptForHealthyWorkloads runs the script of docs/why.md that leaves out what is Stuck by
 // design.
 func TestScriptForHealthyWorkloads(t *testing.T) {
-	jq, err := exec.LookPath("jq")
-	if err != nil {
-		t.Skip(err)
-	}
+	jq := shelltest.Find(t, "jq")
 	script := regexp.MustCompile("kubectl kubeplan why -A -o json[^`]*").FindString(read(t, "../../docs/why.md"))
 	passes := func(script, answers string, status int) bool {
 		const stubs = `kubectl() { printf %s "$ANSWERS"; return "$STATUS"; }; jq() { "$JQ" "$@"; }; `

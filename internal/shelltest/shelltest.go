@@ -29,7 +29,7 @@ func init() {
 // Kubectl makes a shell script the kubectl of the tool, until the test ends. It returns the file.
 func Kubectl(t *testing.T, script string) (file string) {
 	t.Helper()
-	find(t, "sh")
+	Find(t, "sh")
 	file = filepath.Join(t.TempDir(), "kubectl")
 	if err := os.WriteFile(file, []byte("#!/bin/sh\n"+script), 0o700); err != nil {
 		t.Fatal(err)
@@ -41,18 +41,19 @@ func Kubectl(t *testing.T, script string) (file string) {
 // Command returns a command that runs a script in a shell, with only one folder in its PATH.
 func Command(t *testing.T, shell, folder, script string) *exec.Cmd {
 	t.Helper()
-	command := exec.Command(find(t, shell), "-c", script)
+	command := exec.Command(Find(t, shell), "-c", script)
 	command.Env = append(os.Environ(), "PATH="+folder)
 	return command
 }
 
-// find returns the file of a shell. Without one, the test is skipped, or fails in CI.
-func find(t *testing.T, shell string) string {
+// Find returns the file of a shell, or of a program that a script needs. Without it, the test is
+// skipped, or fails in CI.
+func Find(t *testing.T, program string) string {
 	t.Helper()
 	if runtime.GOOS == "windows" {
 		t.Skip("Windows cannot run a shell script as a program")
 	}
-	file, err := exec.LookPath(shell)
+	file, err := exec.LookPath(program)
 	if err != nil && os.Getenv("KUBEPLAN_CI") == "" {
 		t.Skip(err)
 	} else if err != nil {
