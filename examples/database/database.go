@@ -28,8 +28,10 @@ var ErrOutdated = errors.New("the database has changed since the last successful
 type Database struct {
 	db    *sql.DB
 	store *apiserver.Server
-	token string                 // identifies the last save. A version would repeat after a restore.
-	saved map[string]plan.Object // by UID
+	token string // identifies the last save. A version would repeat after a restore.
+	// saved has the UID of each saved object. The store replaces an object to change it, so a new
+	// pointer shows a change. A resourceVersion does not, since it can repeat.
+	saved map[plan.Object]string
 }
 
 // Load creates the tables if they are missing, and reads the last save into the store of a new host.
@@ -65,8 +67,9 @@ func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, 
 	if err := store.UnmarshalJSON(list); err != nil {
 		return nil, fmt.Errorf("kubeplan_store, version %q: %w", version, err)
 	}
-	saved, err := objectsByUID(store)
-	return &Database{db: db, store: store, token: token, saved: saved}, err
+	d := &Database{db: db, store: store, token: token}
+	d.saved = d.objects()
+	return d, nil
 }
 
 func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {
@@ -93,10 +96,7 @@ func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {
 // Save writes the objects that have changed, in one transaction. After an error, start no pod and
 // wipe no disk until a later Save succeeds. After ErrOutdated, none will: end the program.
 func (d *Database) Save(ctx context.Context) error {
-	objects, err := objectsByUID(d.store)
-	if err != nil {
-		return err
-	}
+	objects := d.objects()
 	tx, err := d.db.BeginTx(ctx, nil)
 	if err != nil {
 		return err
@@ -121,18 +121,17 @@ func (d *Database) Save(ctx context.Context) error {
 	return nil
 }
 
-func (d *Database) writeRows(ctx context.Context, tx *sql.Tx, objects map[string]plan.Object) error {
-	// The store replaces an object to change it, so compare the pointers. A resourceVersion can repeat.
-	for uid, obj := range d.saved {
-		if obj == objects[uid] {
+func (d *Database) writeRows(ctx context.Context, tx *sql.Tx, objects map[plan.Object]string) error {
+	for obj, uid := range d.saved {
+		if _, isUnchanged := objects[obj]; isUnchanged {
 			continue
 		}
 		if _, err := tx.ExecContext(ctx, `DELETE FROM kubeplan_objects WHERE uid = $1`, uid); err != nil {
 			return fmt.Errorf("cannot delete the row of %q: %w", plan.RefTo(obj), err)
 		}
 	}
-	for uid, obj := range objects {
-		if obj == d.saved[uid] {
+	for obj, uid := range objects {
+		if _, isUnchanged := d.saved[obj]; isUnchanged {
 			continue
 		}
 		name := plan.RefTo(obj).String()
@@ -140,26 +139,28 @@ func (d *Database) writeRows(ctx context.Context, tx *sql.Tx, objects map[string
 		if err != nil {
 			return fmt.Errorf("cannot encode %q: %w", name, err)
 		}
+		// The primary key refuses a repeated UID, which Store.Load can bring from another store.
 		const insert = `INSERT INTO kubeplan_objects (uid, name, object, checksum) VALUES ($1, $2, $3, $4)`
 		if _, err := tx.ExecContext(ctx, insert, uid, name, string(data), checksum(uid, string(data))); err != nil {
-			return fmt.Errorf("cannot write the row of %q: %w", name, err)
+			return fmt.Errorf("cannot write the row of %q with the UID %q: %w", name, uid, err)
 		}
 	}
 	return nil
 }
 
-func objectsByUID(store *apiserver.Server) (map[string]plan.Object, error) {
-	objects := map[string]plan.Object{}
-	for _, kind := range store.Kinds() {
-		for _, obj := range store.List(kind, "") {
-			uid := string(obj.GetUID())
-			if other := objects[uid]; other != nil { // Store.Load keeps the UID from another store
-				return nil, fmt.Errorf("%q and %q have the same UID: load one of them without it", plan.RefTo(other), plan.RefTo(obj))
+// objects returns the UID of each stored object. It reads only the objects that have changed.
+func (d *Database) objects() map[plan.Object]string {
+	uids := make(map[plan.Object]string, len(d.saved))
+	for _, kind := range d.store.Kinds() {
+		for _, obj := range d.store.List(kind, "") {
+			uid, isSaved := d.saved[obj]
+			if !isSaved {
+				uid = string(obj.GetUID())
 			}
-			objects[uid] = obj
+			uids[obj] = uid
 		}
 	}
-	return objects, nil
+	return uids
 }
 
 func checksum(uid, object string) string {

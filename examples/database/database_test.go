@@ -74,10 +74,10 @@ func TestSaveRefusesARepeatedUID(t *testing.T) {
 	foreign, err := new(apiserver.Server).Create(time.Now(), configMap("b", "2"))
 	check(t, err)
 	check(t, h.Store.Load(foreign))
-	if err := refusedSave(t, h); !strings.Contains(err.Error(), `"ConfigMap default/a" and "ConfigMap default/b" have the same UID`) {
+	if err := refusedSave(t, h); !strings.Contains(err.Error(), `cannot write the row of "ConfigMap default/b" with the UID`) {
 		t.Error(err)
 	}
-	foreign.SetUID("") // as the error advises
+	foreign.SetUID("")
 	check(t, h.Store.Load(foreign))
 	saveAndCompare(t, h)
 }
