@@ -61,8 +61,8 @@
 // # Admission
 //
 // A planner sees only the present object, so it cannot notice a forbidden edit. Most of the harm
-// below comes without a Warning. You need not implement these rules: copy the two functions from
-// the example of [github.com/kubeplan/kubeplan/plan/host/hosttest.TestAdmission], which checks them.
+// below comes without a Warning. You need not implement these rules: copy the functions from
+// the example of [github.com/kubeplan/kubeplan/plan/host/hosttest.TestAdmission], and run that check.
 //
 // Immutable fields. Refuse a change of these fields:
 //
@@ -99,6 +99,9 @@
 //   - Keep the creationTimestamp, and count from the stored generation. See duties 2 and 3.
 //   - Keep the deletionTimestamp. Otherwise a pod that is being stopped counts as available again.
 //   - Refuse a new finalizer on a deleted object. It can keep a StatefulSet from replacing a pod.
+//
+// As in Kubernetes, an update replaces all other fields, so apply a manifest as a patch. Otherwise a
+// volume loses its claimRef, and another claim can get its data. The example leaves that to you.
 //
 // Template generations. A DaemonSet from a cluster has the annotation
 // deprecated.daemonset.template.generation. Ignore the number in an update, and raise the stored one

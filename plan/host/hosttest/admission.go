@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
+	"github.com/kubeplan/kubeplan/plan"
 )
 
 // check tests one write, on objects of its own.
@@ -24,7 +25,7 @@ var admissionRules = []struct {
 }{
 	{"immutable fields", immutableFields},
 	{"valid objects", validObjects},
-	{"a fresh start", []check{checkCopiedMetadata, checkCopiedStatus, checkCopiedSelector, checkPending}},
+	{"a fresh start", freshStart},
 	{"assigned metadata", []check{checkAssignedMetadata, checkLastingDeletion, checkLateFinalizer}},
 	{"template generations", []check{checkTemplateGenerations}},
 	{"default completions", []check{checkDefaultCompletions}},
@@ -47,23 +48,30 @@ func ignoreRefusal(err error) error {
 // foreignUID is the UID that a copied object had in another store.
 const foreignUID = "0f0f0f0f-0f0f-4f0f-8f0f-0f0f0f0f0f0f"
 
-func checkCopiedMetadata(s store) error {
-	longAgo := metav1.Date(2015, time.July, 21, 1, 2, 3, 0, time.UTC)
-	copied := s.cronJob()
-	copied.UID, copied.CreationTimestamp, copied.DeletionTimestamp = foreignUID, longAgo, &longAgo
-	copied.Finalizers = []string{finalizer} // or a store may remove the object at once
-	stored, err := create(s, copied)
-	switch {
-	case err != nil:
+var longAgo = metav1.Date(2015, time.July, 21, 1, 2, 3, 0, time.UTC)
+
+// Each field has its own check, since a store may refuse one of them and keep another.
+var freshStart = []check{
+	dropped("metadata.uid", store.deployment, func(d *appsv1.Deployment) { d.UID = foreignUID }),
+	dropped("metadata.creationTimestamp", store.cronJob, func(cj *batchv1.CronJob) { cj.CreationTimestamp = longAgo }),
+	dropped("metadata.deletionTimestamp", store.cronJob, func(cj *batchv1.CronJob) { cj.DeletionTimestamp = new(longAgo) }),
+	checkCopiedStatus,
+	checkCopiedSelector,
+	checkPending,
+}
+
+// dropped sets a field that a new object must not keep.
+func dropped[T plan.Object](field string, manifest func(store) T, set func(T)) check {
+	return func(s store) error {
+		copied := manifest(s)
+		copied.SetFinalizers([]string{finalizer}) // or a store may remove a deleted object at once
+		set(copied)
+		stored, err := create(s, copied)
+		if err == nil && hasChange(stored, set) {
+			return fmt.Errorf("a new %s keeps the %s that was sent", plan.KindOf(stored).Kind, field)
+		}
 		return ignoreRefusal(err)
-	case stored.UID == foreignUID:
-		return errors.New("a new CronJob keeps the metadata.uid that was sent")
-	case stored.CreationTimestamp.Equal(&longAgo):
-		return errors.New("a new CronJob keeps the metadata.creationTimestamp that was sent")
-	case stored.DeletionTimestamp != nil:
-		return errors.New("a new CronJob keeps the metadata.deletionTimestamp that was sent")
 	}
-	return nil
 }
 
 func checkCopiedStatus(s store) error {

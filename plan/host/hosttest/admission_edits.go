@@ -6,8 +6,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
@@ -72,6 +74,9 @@ var ordinaryEdits = []check{
 	ordinary(store.statefulSet, func(set *appsv1.StatefulSet) { set.Spec.Replicas = new(int32(3)) }),
 	ordinary(store.job, func(job *batchv1.Job) { job.Spec.Parallelism = new(int32(2)) }),
 	ordinary(store.cronJob, changeImage),
+	ordinary(store.boundPod, addLabel),
+	ordinary(store.boundClaim, addLabel),
+	ordinary(store.revision, func(revision *appsv1.ControllerRevision) { revision.Revision = 2 }), // as in a rollback
 }
 
 func replicaSet(s store) *appsv1.ReplicaSet { return s.replicaSet("") }
@@ -83,6 +88,10 @@ func changeSelector[T plan.Object](workload T) {
 
 func changeImage[T plan.Object](workload T) {
 	workloads.Template(workload).Spec.Containers[0].Image = "other"
+}
+
+func addLabel[T plan.Object](obj T) {
+	obj.SetLabels(labels.Merge(obj.GetLabels(), labels.Set{"edited": "true"}))
 }
 
 func immutable[T plan.Object](field string, manifest func(store) T, change func(T)) check {
@@ -119,8 +128,8 @@ func ordinary[T plan.Object](manifest func(store) T, change func(T)) check {
 		}
 		update := edit(before, change)
 		after, err := write[T](s, update)
-		if err == nil && after.GetGeneration() == before.GetGeneration() {
-			return fmt.Errorf("%q has not raised metadata.generation", update)
+		if err == nil && !hasChange(after, change) {
+			return fmt.Errorf("%q succeeds, but is not stored", update)
 		}
 		return err
 	}
@@ -131,6 +140,11 @@ func edit[T plan.Object](stored T, change func(T)) plan.Update {
 	after := generic.DeepCopy(stored)
 	change(after)
 	return plan.Update{Before: stored, After: after}
+}
+
+// hasChange reports whether an object is already as the change would leave it.
+func hasChange[T plan.Object](obj T, change func(T)) bool {
+	return equality.Semantic.DeepEqual(obj, edit(obj, change).After)
 }
 
 // refuses returns an error unless the store refuses an action, and writes nothing.

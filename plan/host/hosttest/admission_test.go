@@ -1,6 +1,7 @@
 package hosttest_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -158,7 +159,7 @@ func TestStoresWithoutValidation(t *testing.T) {
 
 func TestStoresWithoutAFreshStart(t *testing.T) {
 	for want, m := range map[string]mutant{
-		"metadata.uid":               stores(inCreate, func(cj, sent *batchv1.CronJob) { cj.UID = sent.UID }),
+		"metadata.uid":               stores(inCreate, func(d, sent *appsv1.Deployment) { d.UID = cmp.Or(sent.UID, d.UID) }),
 		"metadata.creationTimestamp": stores(inCreate, func(cj, sent *batchv1.CronJob) { cj.CreationTimestamp = sent.CreationTimestamp }),
 		"metadata.deletionTimestamp": stores(inCreate, func(cj, sent *batchv1.CronJob) { cj.DeletionTimestamp = sent.DeletionTimestamp }),
 		"keeps the status":           stores(inCreate, func(job, sent *batchv1.Job) { job.Status = sent.Status }),
@@ -200,14 +201,20 @@ func TestStoresThatRefuseWrongly(t *testing.T) {
 				w.result = w.sent
 			}
 		},
-		`ordinary edits: "update Job`: func(w *write) {
-			if !w.isNew && plan.KindOf(w.sent).Kind == "Job" {
-				w.err = apierrors.NewBadRequest("a Job never changes")
-			}
-		},
-		"has not raised metadata.generation": stores(inUpdate, func(cj, _ *batchv1.CronJob) { cj.Generation = 1 }),
+		"is not stored": stores(inUpdate, func(revision, _ *appsv1.ControllerRevision) { revision.Revision = 1 }),
 	} {
 		expectOnly(t, m, want)
+	}
+}
+
+func TestStoresThatRefuseEachEdit(t *testing.T) {
+	kinds := []string{"ReplicaSet", "Deployment", "DaemonSet", "Job", "CronJob", "Pod", "PersistentVolumeClaim", "ControllerRevision"}
+	for _, kind := range kinds {
+		expectOnly(t, func(w *write) {
+			if !w.isNew && plan.KindOf(w.sent).Kind == kind {
+				w.err = apierrors.NewBadRequest("this kind never changes")
+			}
+		}, `"update `+kind)
 	}
 }
 
@@ -225,11 +232,14 @@ func TestJobsRunBehindTheExample(t *testing.T) {
 		t.Fatal(err)
 	}
 	exported.SetName("copy")
-	exported.SetResourceVersion("")
 	for _, manifest := range []plan.Object{jobManifest(), exported} {
 		stored, err := (&table{rows: map[string]plan.Object{}}).write(plan.Create{Object: manifest})
 		if err != nil {
 			t.Fatal(err)
+		}
+		manifest.SetUID("") // in an edit, it is a precondition
+		if _, err := admitUpdate(stored, manifest); err != nil {
+			t.Errorf("the same manifest is refused: %v", err)
 		}
 		result, err := job.Plan(stored.(*batchv1.Job), job.Observed{Now: time.Now()}, job.Policy{})
 		if !strings.Contains(fmt.Sprint(result.Actions), "create Pod default/"+manifest.GetName()) {

@@ -22,11 +22,31 @@ import (
 // admitCreate returns what an API server would store for a new object, or its refusal. Your store
 // first makes a name from generateName, and afterward assigns the UID and the resourceVersion.
 func admitCreate(now time.Time, sent plan.Object) (plan.Object, error) {
-	obj, err := new(apiserver.Server).Create(now, sent)
+	obj, err := new(apiserver.Server).Create(now, portable(sent))
 	if err != nil {
 		return nil, err
 	}
 	obj.SetUID("") // each new Server chooses the same one
+	return portable(obj), nil
+}
+
+// admitUpdate does the same for an edit. sent is the whole object, so first apply a patch. Write the
+// result only if the stored object still has the resourceVersion of the result.
+func admitUpdate(stored, sent plan.Object) (plan.Object, error) {
+	var scratch apiserver.Server
+	if err := scratch.Load(portable(stored)); err != nil {
+		return nil, err
+	}
+	obj, err := scratch.Update(portable(sent))
+	if err == nil {
+		obj.SetResourceVersion(cmp.Or(sent.GetResourceVersion(), stored.GetResourceVersion()))
+	}
+	return obj, err
+}
+
+// portable returns a copy without the fields that are wrong in another store.
+func portable(obj plan.Object) plan.Object {
+	obj = obj.DeepCopyObject().(plan.Object)
 	obj.SetResourceVersion("")
 	if job, isJob := obj.(*batchv1.Job); isJob && (job.Spec.ManualSelector == nil || !*job.Spec.ManualSelector) {
 		job.Spec.Selector = nil // the planner generates it and these labels, with the right UID
@@ -34,23 +54,7 @@ func admitCreate(now time.Time, sent plan.Object) (plan.Object, error) {
 			delete(job.Spec.Template.Labels, label)
 		}
 	}
-	return obj, nil
-}
-
-// admitUpdate does the same for an edit. sent is the whole object, so first apply a patch. Write the
-// result only if the stored object still has the resourceVersion of the result.
-func admitUpdate(stored, sent plan.Object) (plan.Object, error) {
-	var scratch apiserver.Server
-	if err := scratch.Load(stored); err != nil {
-		return nil, err
-	}
-	edited := sent.DeepCopyObject().(plan.Object)
-	edited.SetResourceVersion("") // scratch has its own versions
-	obj, err := scratch.Update(edited)
-	if err == nil {
-		obj.SetResourceVersion(cmp.Or(sent.GetResourceVersion(), stored.GetResourceVersion()))
-	}
-	return obj, err
+	return obj
 }
 
 // table stands for your store. Do not copy it: it has only what TestAdmission needs.
@@ -101,8 +105,11 @@ func (t *table) Get(_ context.Context, ref plan.Ref) (plan.Object, error) {
 
 func (t *table) Record(plan.Event) {}
 
-// A store borrows its admission from the simulated API server. Copy admitCreate and admitUpdate, and
-// call them for each Create and each Update, from users and from plans.
+// A store borrows its admission from the simulated API server. Copy the first three functions. Call
+// admitCreate for each Create, also from a plan. Call admitUpdate for each edit of a user.
+//
+// The Updates of plans need no admission. They pass it, unless your store reformats the data of a
+// ControllerRevision, as a column of the type JSONB does. TestAdmission reports such a store.
 func ExampleTestAdmission() {
 	store := &table{rows: map[string]plan.Object{}}
 	fmt.Println(hosttest.TestAdmission(context.Background(), store))

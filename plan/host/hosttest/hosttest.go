@@ -39,7 +39,8 @@ import (
 //   - that a write changes only what differs between Before and After
 //   - grace periods, the deletion of a finished pod, and the propagations Orphan and Foreground
 //   - generateName, a missing namespace or kind, and a namespace that is being deleted
-//   - who may write a status, and all writes that do not go through Send
+//   - the status of a new Node, who may write a status, and how a manifest becomes a patch
+//   - all writes that do not go through Send
 //   - several actions in one Send, concurrent writes, and what survives a crash
 func TestStore(ctx context.Context, server host.Server, view host.View) error {
 	var errs []error
@@ -54,7 +55,7 @@ func TestStore(ctx context.Context, server host.Server, view host.View) error {
 
 // TestAdmission checks the ninth duty that package [host] lists: the store admits the writes of
 // users as an API server does. The error has a line for each write that the store handles wrongly.
-// The example has two functions that follow all these rules. [TestStore] says what is not checked.
+// The example has functions that follow all these rules. [TestStore] says what is not checked.
 //
 // TestAdmission sends the writes of users as [plan.Create] and [plan.Update]. If your users write in
 // another way, let server take that way. A refusal must be the error Invalid, BadRequest or

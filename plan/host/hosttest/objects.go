@@ -128,7 +128,7 @@ func (s store) revision() *appsv1.ControllerRevision {
 	return &appsv1.ControllerRevision{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ControllerRevision"},
 		ObjectMeta: s.metadata(),
-		Data:       runtime.RawExtension{Raw: []byte(`{"value":1}`)},
+		Data:       runtime.RawExtension{Raw: []byte(`{"several":1,"values":2,"x":3}`)}, // JSONB would reorder these keys
 		Revision:   1,
 	}
 }
