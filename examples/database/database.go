@@ -18,9 +18,8 @@ const createTables = `
 CREATE TABLE IF NOT EXISTS kubeplan_objects (uid TEXT PRIMARY KEY, name TEXT NOT NULL, object TEXT NOT NULL, checksum TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT NOT NULL, objects INTEGER NOT NULL, token TEXT NOT NULL)`
 
-// ErrOutdated means that another program has saved, that a backup was restored, or that a failed
-// save has reached the database after all.
-var ErrOutdated = errors.New("the database has changed since the last successful load or save: stop any other host, and restart")
+// ErrOutdated means that the database has changed since the last successful Load or Save.
+var ErrOutdated = errors.New("another host has saved, a backup was restored, or a failed save was committed: restart, with one host")
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may
 // read the rows, which include Secrets. Only one program may run a host on them: the database is no
@@ -35,10 +34,14 @@ type Database struct {
 }
 
 // Load creates the tables if they are missing, and reads the last save into the store of a new host.
-// After an error, the store and the rows are unchanged.
+// After an error, the store and the rows are unchanged. Load and Save can wait for a lock of another
+// program, so give ctx a deadline.
 func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, error) {
-	if _, err := db.ExecContext(ctx, createTables); err != nil {
-		return nil, fmt.Errorf("cannot create the tables: %w", err)
+	// Look first, since a role may be allowed to use the tables, but not to create them.
+	if _, missing := db.ExecContext(ctx, `SELECT id FROM kubeplan_store`); missing != nil {
+		if _, err := db.ExecContext(ctx, createTables); err != nil {
+			return nil, fmt.Errorf("cannot read or create the tables: %w", errors.Join(missing, err))
+		}
 	}
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {

@@ -161,6 +161,22 @@ func TestFailedSaveCanBeRepeated(t *testing.T) {
 	saveAndCompare(t, h)
 }
 
+func TestRoleThatMayNotCreateTables(t *testing.T) {
+	if *postgreSQL == "" {
+		t.Skip("SQLite has no roles")
+	}
+	schema := newLocation(t)
+	owner := connect(t, schema)
+	start(t, owner)
+	execute(t, owner, fmt.Sprintf(`CREATE ROLE %s; GRANT USAGE ON SCHEMA %[1]s TO %[1]s;
+		GRANT SELECT, INSERT, UPDATE, DELETE ON kubeplan_store, kubeplan_objects TO %[1]s`, schema))
+	defer execute(t, owner, fmt.Sprintf(`DROP OWNED BY %s; DROP ROLE %[1]s`, schema))
+	db := connect(t, schema)
+	db.SetMaxOpenConns(1) // the role holds for one connection
+	execute(t, db, `SET ROLE `+schema)
+	saveAndCompare(t, startWithPods(t, db))
+}
+
 func TestLoadRefusesDamage(t *testing.T) {
 	const damagedRow = `("StatefulSet default/db") is damaged`
 	set := func(change string) string {

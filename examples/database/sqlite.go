@@ -13,8 +13,13 @@ import (
 // OpenSQLite opens or creates a file that only its owner may read, since a store can have Secrets.
 // Windows ignores that mode, so choose a private folder there.
 //
-// The newest saves are in a second file, which gets the same mode. So a copy of the first file is no
-// backup: use the statement VACUUM INTO, and protect its result.
+// The newest saves are in the file NAME-wal, which gets the same mode:
+//
+//   - A copy of NAME alone is no backup. Use the statement VACUUM INTO, and protect its result.
+//   - To restore a backup, stop the host, and first move NAME-wal and NAME-shm away. Otherwise SQLite
+//     writes parts of newer saves into the restored file.
+//   - If NAME-wal is lost or damaged, SQLite returns an older save without an error. Like an old
+//     backup, that can repeat a wipe. The reclaim policy Retain prevents that.
 func OpenSQLite(name string) (*sql.DB, error) {
 	// Never open an existing file here: closing it would release the locks that SQLite has on it.
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
