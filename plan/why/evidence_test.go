@@ -448,6 +448,11 @@ func evidenceCases() map[string]evidenceCase {
 }
 
 func (c evidenceCase) explain(t *testing.T) *finding.Finding {
+	all := c.decode(t)
+	return explain(withLog(c.log).inquiry(snapshot.New(evidenceTime, all...)), plan.RefTo(all[0]))
+}
+
+func (c evidenceCase) decode(t *testing.T) []plan.Object {
 	items, err := manifest.Items(manifest.Input{Data: []byte("# YAML\n" + strings.Join(c.objects, "\n---\n"))})
 	if err != nil {
 		t.Fatal(err)
@@ -456,7 +461,7 @@ func (c evidenceCase) explain(t *testing.T) *finding.Finding {
 	for _, item := range items {
 		all = append(all, item.Object)
 	}
-	return explain(withLog(c.log).inquiry(snapshot.New(evidenceTime, all...)), plan.RefTo(all[0]))
+	return all
 }
 
 func withLog(log string) Options {

@@ -6,7 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubeplan/kubeplan/internal/kube/kinds"
 	"github.com/kubeplan/kubeplan/internal/reasons"
+	"github.com/kubeplan/kubeplan/plan/snapshot"
+	"github.com/kubeplan/kubeplan/plan/why/internal/finding"
+	"github.com/kubeplan/kubeplan/plan/why/internal/subject"
 )
 
 // A long Job looks like one that hangs. So the Job behind its quota is on its way only while the
@@ -46,5 +50,20 @@ func TestQueueNeedsProgress(t *testing.T) {
 				t.Errorf("no command shows whether the other pod works:\n%s", answer)
 			}
 		})
+	}
+}
+
+// The diagnosis of a pod can look at all nodes, so a long queue must not repeat it for each Job.
+func TestQueueSharesDiagnoses(t *testing.T) {
+	all := behindQuota(5)
+	all = append(all, withText(all[:2], "second", "third")...)
+	cluster := Options{}.inquiry(snapshot.New(evidenceTime, evidenceCase{objects: all}.decode(t)...))
+	explain(cluster, kinds.Ref("Job", "shop", "second"))
+	cluster.DiagnosePod = func(p subject.Pod) *finding.Finding {
+		t.Errorf("pod %s is diagnosed again", p.Name)
+		return diagnose(p)
+	}
+	if found := explain(cluster, kinds.Ref("Job", "shop", "third")); found.Reason != reasons.QuotaExceeded {
+		t.Errorf("want the quota as the cause, got:\n%s", answerOf(found))
 	}
 }
