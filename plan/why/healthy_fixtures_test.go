@@ -171,6 +171,24 @@ func skippedRun(succeeded float64) []string {
   status: {lastScheduleTime: %q, lastSuccessfulTime: %q}}`, minutesAgo(600), jobPodSpec, minutesAgo(40), minutesAgo(succeeded))}
 }
 
+// runOfSync returns a Job of the CronJob sync.
+func runOfSync(name string, age float64, status string) string {
+	const owner = "ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: sync, uid: sync, controller: true}]"
+	return strings.Replace(jobYAML(name, age, 1, status), "metadata: {", "metadata: {"+owner+", ", 1)
+}
+
+// missedEvent says that the CronJob sync has missed its run of 11:50.
+func missedEvent() string {
+	const message = "Missed scheduled time to start a job: Sun, 01 Mar 2026 11:50:00 +0000"
+	return eventYAML("CronJob/sync", "Warning MissSchedule", message, 1, 5, 5)
+}
+
+// behindActiveRun is like skippedRun, but the run of 11:20 is still active.
+func behindActiveRun(succeeded float64, podStatus string) []string {
+	cronJob := withText(skippedRun(succeeded), "status: {", "status: {active: [{namespace: shop, name: long, uid: long}], ")
+	return append(cronJob, missedEvent(), runOfSync("long", 40, "active: 1"), jobPodYAML("long-1", "n1", 40, podStatus))
+}
+
 // jobPodSpec fits only once on a node of nodeYAML.
 const jobPodSpec = `restartPolicy: Never,
   containers: [{name: app, image: 'shop:1', env: [{name: DB_HOST, value: db}], resources: {requests: {cpu: 3}}}]`

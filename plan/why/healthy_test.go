@@ -210,6 +210,16 @@ func TestHealthyWorkloads(t *testing.T) {
 			says:    `^Done: .*Forbid skipped`,
 		},
 		{
+			name:    "Forbid has skipped a run behind one that is still active",
+			objects: []objects{behindActiveRun(65, readyFor(40, ""))},
+			says:    onItsWay,
+			broken: neighbors{
+				"that run cannot start, and a manual run has succeeded": {behindActiveRun(5, invalidImageStatus)},
+
+				"runs may overlap": {withText(behindActiveRun(65, readyFor(40, "")), "Forbid", "Allow")},
+			},
+		},
+		{
 			name:    "a Job waits for the node of its own pod",
 			objects: []objects{behindOwnPod(readyFor(8, ""))},
 			says:    `^Unknown: Insufficient cpu(?s:.*)when a running pod of the Job ends`,
