@@ -189,6 +189,12 @@ func behindActiveRun(succeeded float64, podStatus string) []string {
 	return append(cronJob, missedEvent(), runOfSync("long", 40, "active: 1"), jobPodYAML("long-1", "n1", 40, podStatus))
 }
 
+// startedLate is like skippedRun, but a longer deadline has let the run of 11:50 start and succeed.
+func startedLate() []string {
+	cronJob := withText(skippedRun(1), "startingDeadlineSeconds: 60", "startingDeadlineSeconds: 1200")
+	return append(withText(cronJob, minutesAgo(40), minutesAgo(10)), missedEvent())
+}
+
 // jobPodSpec fits only once on a node of nodeYAML.
 const jobPodSpec = `restartPolicy: Never,
   containers: [{name: app, image: 'shop:1', env: [{name: DB_HOST, value: db}], resources: {requests: {cpu: 3}}}]`

@@ -220,6 +220,12 @@ func TestHealthyWorkloads(t *testing.T) {
 			},
 		},
 		{
+			name:    "a longer deadline has let a skipped run start",
+			objects: []objects{startedLate()},
+			says:    plainDone,
+			broken:  neighbors{"a later run was missed": {withText(startedLate(), "11:50:00 +0000", "11:54:00 +0000")}},
+		},
+		{
 			name:    "a Job waits for the node of its own pod",
 			objects: []objects{behindOwnPod(readyFor(8, ""))},
 			says:    `^Unknown: Insufficient cpu(?s:.*)when a running pod of the Job ends`,
