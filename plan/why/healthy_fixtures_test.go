@@ -236,6 +236,12 @@ func behindOwnPod(status string) []string {
 	}
 }
 
+const creatingStatus = "phase: Pending, containerStatuses: [{name: app, state: {waiting: {reason: ContainerCreating}}}]"
+
+func pullingEvent(pod string, ago float64) string {
+	return eventYAML("Pod/"+pod, "Normal Pulling", `Pulling image "shop:1"`, 1, ago, ago)
+}
+
 // behindQuota returns the Job second, and a quota that the only pod of the Job first has filled for
 // some minutes.
 func behindQuota(age float64) []string {

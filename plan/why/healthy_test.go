@@ -238,6 +238,14 @@ func TestHealthyWorkloads(t *testing.T) {
 			},
 		},
 		{
+			name:    "a Job waits for the node on which its own pod pulls the image",
+			objects: []objects{behindOwnPod(creatingStatus), {pullingEvent("render-1", 4)}},
+			says:    `^(?:On its way|Unknown)`,
+			broken: neighbors{
+				"the pull hangs": {withText(behindOwnPod(creatingStatus), minutesAgo(8), minutesAgo(50)), {pullingEvent("render-1", 50)}},
+			},
+		},
+		{
 			name:    "a Job waits for the quota of another Job",
 			objects: []objects{behindQuota(5)},
 			says:    `^On its way: ResourceQuota batch(?s:.*)such as first-1`,
