@@ -228,7 +228,7 @@ func TestHealthyWorkloads(t *testing.T) {
 		{
 			name:    "a Job waits for the node of its own pod",
 			objects: []objects{behindOwnPod(readyFor(8, ""))},
-			says:    `^Unknown: Insufficient cpu(?s:.*)when a running pod of the Job ends`,
+			says:    `^Unknown: Insufficient cpu(?s:.*)when a running pod of the Job ends[^$]*\$ kubectl -n shop logs render-1 `,
 			broken: neighbors{
 				"that pod cannot start": {behindOwnPod(invalidImageStatus)},
 				"another pod would still fill the node": {
