@@ -91,6 +91,9 @@ func TestAdviceBesideDrainedNodes(t *testing.T) {
 			if isFirst := slices.Contains(answer.Remedies[0].Command, "uncordon"); isFirst != c.uncordonEndsIt {
 				t.Errorf("the uncordon is the first advice: %t", isFirst)
 			}
+			if note := answer.Remedies[0].Note; c.uncordonEndsIt && !strings.Contains(note, "unless other pending pods") {
+				t.Errorf("the advice promises room that other pods can take: %s", note)
+			}
 			w.setCordons(t, uncordon, false)
 			if ends := w.obstacle() == ""; ends != c.uncordonEndsIt {
 				t.Errorf("the uncordon ends the rollout: %t", ends)

@@ -44,7 +44,7 @@ func (p pendingPod) addUncordon(found *finding.Finding, nodes []candidate) {
 	if trial.ends {
 		found.Add("%s", p.whyCordoned(obstacle{count: len(trial.uncordoned), nodes: trial.uncordoned}).Cause)
 		found.Fixes = uncordon.
-			With("run this if the maintenance is over. The rollout then has enough room, and needs no other change").
+			With("run this if the maintenance is over. The rollout then has enough room, unless other pending pods take it").
 			Then(found.Fixes)
 		return
 	}
