@@ -598,3 +598,28 @@ func TestPreviewOfManifests(t *testing.T) {
 		t.Errorf("exit %d\n%s%s", status, stdout, stderr)
 	}
 }
+
+// The pods of a deleted namespace explain it, also if the current context has another namespace.
+func TestWhyReadsDeletedNamespace(t *testing.T) {
+	deleted := func(kind, metadata string, after time.Duration) []byte {
+		return fmt.Appendf(nil, `{"apiVersion": "v1", "kind": %q, "metadata": {%s, "deletionTimestamp": %q}}`,
+			kind, metadata, noon().Add(after).Format(time.RFC3339))
+	}
+	for mayRead, want := range map[bool]int{true: exitOK, false: exitFound} {
+		p, stdout, stderr := newProgram("")
+		p.kubectl = func(_ []byte, args ...string) ([]byte, error) {
+			switch line := strings.Join(args, " "); {
+			case strings.Contains(line, "metadata.name=shop"):
+				return deleted("Namespace", `"name": "shop"`, -10*time.Minute), nil
+			case !strings.Contains(line, "--namespace shop"):
+				return []byte(`{"apiVersion": "v1", "kind": "List", "items": []}`), nil
+			case !mayRead:
+				return nil, errors.New("forbidden")
+			}
+			return deleted("Pod", `"name": "web", "namespace": "shop"`, 5*time.Minute), nil
+		}
+		if status := p.run([]string{"why", "ns/shop"}); status != want {
+			t.Errorf("exit %d, want %d\n%s%s", status, want, stdout, stderr)
+		}
+	}
+}

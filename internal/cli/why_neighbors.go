@@ -42,6 +42,9 @@ func (p program) findTarget(o whyOptions, cluster *snapshot.Cluster) (*snapshot.
 			refs = append(refs, plan.RefTo(obj))
 		}
 		ref, err := t.only(refs)
+		if err == nil && ref.Kind == "Namespace" && found[0].GetDeletionTimestamp() != nil {
+			found = append(found, p.remainsOf(o, ref.Name)...)
+		}
 		return withObjects(cluster, found), ref, err
 	}
 	var refs []plan.Ref
@@ -65,6 +68,14 @@ func (p program) findTarget(o whyOptions, cluster *snapshot.Cluster) (*snapshot.
 	}
 	ref, err := t.only(refs)
 	return cluster, ref, err
+}
+
+// remainsOf reads the pods and their owners in a deleted namespace, as far as the user may. They
+// show the grace period, and the current context usually has another namespace.
+func (p program) remainsOf(o whyOptions, namespace string) []plan.Object {
+	const resources = "pods,replicasets.apps,statefulsets.apps,daemonsets.apps,jobs.batch"
+	output, _ := p.kubectl(nil, o.GlobalArgs("get", resources, "--namespace", namespace, "-o", "json")...)
+	return validObjects(manifest.ReadItems("the cluster", output))
 }
 
 // only returns the one object that the target can mean.
