@@ -88,6 +88,20 @@ func TestAdviceForAttachedDisk(t *testing.T) {
 	}
 }
 
+// The strategy Recreate is for Deployments.
+func TestAdviceForAttachedDiskOfOtherKinds(t *testing.T) {
+	for kind, spec := range map[string]string{"DaemonSet": "", "StatefulSet": "replicas: 2,"} {
+		disk, workload := claim("data", ""), app(kind, spec, mountData, "volumeMounts: [{name: data, mountPath: /data}],")
+		fixes := ""
+		for _, f := range previewOf(t, disk, disk+workload, "kubectl").Findings {
+			fixes += f.Fix
+		}
+		if strings.Contains(fixes, "Recreate") || !strings.Contains(fixes, "ReadWriteMany") {
+			t.Errorf("wrong advice for a %s: %s", kind, fixes)
+		}
+	}
+}
+
 // previewOnSecondNode runs manifests on one node, adds an empty node, and previews a change.
 func previewOnSecondNode(t *testing.T, running, change string) *forecast.Report {
 	cluster := sim.New(sim.Options{Nodes: 1})

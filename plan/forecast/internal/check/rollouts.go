@@ -59,6 +59,9 @@ func checkEnd(m *apply.Rollout) (found finding.List) {
 // the strategy of a workload do not move the pods of other workloads.
 func fixForAttachedDisk(m *apply.Rollout) string {
 	if m.OtherDiskUser == "" {
+		if m.Ref.Kind != "Deployment" {
+			return "Use a ReadWriteMany volume, or give each pod its own volume."
+		}
 		return "Use one replica with the strategy Recreate, or a ReadWriteMany volume."
 	}
 	return "Pod " + m.OtherDiskUser + " also mounts the volume, and does not belong to this workload. " +
