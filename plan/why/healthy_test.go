@@ -22,6 +22,7 @@ func TestHealthyWorkloads(t *testing.T) {
 	givenUp := withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True'}]")
 	server := podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))
 	dailyCrash := notReady(sixthRestart(6*24*60, 24*60))
+	complete := fmt.Sprintf("completionTime: %q, conditions: [{type: Complete, status: 'True'}]", minutesAgo(5))
 	draining := deletedNamespace("NamespaceContentRemaining")
 	probeKill := eventYAML("Pod/web-aaaaa", "Normal Killing", "Container app failed liveness probe, will be restarted", 1, 0.6, 0.6)
 	withProbe := func(all objects) objects {
@@ -215,7 +216,10 @@ func TestHealthyWorkloads(t *testing.T) {
 			says:    onItsWay,
 			broken: neighbors{
 				"that run cannot start, and a manual run has succeeded": {behindActiveRun(5, invalidImageStatus)},
-
+				"the Job of that manual run still exists": {
+					behindActiveRun(5, invalidImageStatus),
+					{runOfSync("manual", 15, complete)},
+				},
 				"runs may overlap": {withText(behindActiveRun(65, readyFor(40, "")), "Forbid", "Allow")},
 			},
 		},

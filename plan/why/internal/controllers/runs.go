@@ -36,11 +36,12 @@ func lastSuccess(cluster *subject.Cluster, cj *batchv1.CronJob) time.Time {
 func hasSucceeded(job *batchv1.Job) bool { return job.Status.CompletionTime != nil }
 
 // activeRuns returns the active Jobs that matter, the oldest first. An older Job tells how the newest
-// will fare if it has the current template, and no later run has succeeded.
+// will fare if it has the current template, and no later run has succeeded. A manual success does
+// not excuse a Job that blocks the schedule.
 func activeRuns(cluster *subject.Cluster, cj *batchv1.CronJob) (runs []*batchv1.Job) {
 	good, last := newestJob(cluster, cj, hasSucceeded), lastJob(cluster, cj)
 	older := generic.Filter(objects.OfType[*batchv1.Job](cluster.Owned()[cj.UID]), func(job *batchv1.Job) bool {
-		isOvertaken := good != nil && job.CreationTimestamp.Before(&good.CreationTimestamp)
+		isOvertaken := good != nil && job.CreationTimestamp.Before(&good.CreationTimestamp) && !blocksLaterRuns(cj, job)
 		return job != last && !objects.HasEnded(job) && !isOvertaken && !subject.HasOtherJobs(cj, job)
 	})
 	slices.SortStableFunc(older, func(a, b *batchv1.Job) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
