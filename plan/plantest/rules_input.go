@@ -122,8 +122,8 @@ func (s Subject) checkInvalid(t *rapid.T) {
 		s.Invalid[mistake](&at)
 	}
 	observed := workloads.Observed{Now: at.Now, List: list}
-	if mistake != missing && s.wrapped != nil && !s.wrapped.callsPlanner(at.Policy, at.Workload, observed) {
-		return // only the planner validates, and a wrapper may return before it
+	if w := s.wrapped; w != nil && w.plannerRefuses(mistake) && !w.callsPlanner(at.Policy, at.Workload, observed) {
+		return // a wrapper may return before the planner validates
 	}
 	result, err := s.Kind(at.Policy).Plan(at.Workload, observed)
 	if !slices.ContainsFunc(fieldErrors(err), func(e *field.Error) bool { return e.Field == mistake }) {

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
+
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -46,5 +48,24 @@ func TestInvalidInputBehindAWrapper(t *testing.T) {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
+	}
+}
+
+// A wrapper validates its own settings before it calls the planner.
+func TestInvalidSettingOfAWrapper(t *testing.T) {
+	hidesTheMistake := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		if workload.GetAnnotations()["size"] == "many" {
+			return workloads.Result{}, nil
+		}
+		return planner(workload, observed)
+	}
+	const mistake = "metadata.annotations[size]"
+	subject := wrap(plantest.ReplicaSets(), hidesTheMistake)
+	subject.Invalid[mistake] = plantest.Change(func(rs *appsv1.ReplicaSet) { rs.Annotations = map[string]string{"size": "many"} })
+
+	for name, subject := range map[string]plantest.Subject{"alone": subject, "behind another wrapper": wrap(subject, unchanged)} {
+		if got := failureOf(ruleOf(subject, "invalid input is a field error"), 100); !strings.Contains(got, mistake+" is invalid") {
+			t.Errorf("%s: got %q, want a failure that names %s", name, got, mistake)
+		}
 	}
 }

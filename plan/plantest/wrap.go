@@ -49,6 +49,8 @@ import (
 //
 // Wrap removes the mistakes in the spec and in the policy from Invalid, because a wrapper may
 // overwrite them. For the other mistakes, a wrapper that calls the planner has to return its error.
+// That check misses a direct call of a function such as replicaset.Plan. If the wrapper itself has
+// to refuse a mistake, add that to Invalid after Wrap.
 func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 	w := wrapped{s, wrapper, new(atomic.Pointer[sight])}
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
@@ -181,6 +183,14 @@ func (w wrapped) mayIdle(at Snapshot) bool {
 		return result, err
 	}
 	return !w.planThrough(at, withoutWake).Wake.IsZero()
+}
+
+// plannerRefuses reports whether an entry of Invalid is that of the planner, and not of a wrapper.
+func (w wrapped) plannerRefuses(mistake string) bool {
+	if inner := w.Subject.wrapped; inner != nil {
+		return inner.plannerRefuses(mistake)
+	}
+	return w.Invalid[mistake] != nil
 }
 
 // plannerHasWork reports whether the planner would write, for what the wrapper shows it.
