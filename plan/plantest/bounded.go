@@ -30,8 +30,12 @@ import (
 // wrapper that only sets maxSurge to 0 can raise maxUnavailable.
 //
 // The comparison is a part of Step, so call the previous Step from your own. It reads the last call
-// of the planner in each plan for the workload under test. If s comes from [Wrap], it reads what
-// the planner gets from all wrappers together.
+// of the planner in each plan for the workload under test. Like each Step, it skips a plan that has
+// no writes, or whose host has not seen the writes of other clients.
+//
+// To test several wrappers together, pass one function that applies them all. If s comes from
+// [Wrap], the limits are those that the planner gets. But Order does not see the changes of the
+// inner wrapper, and can fail a correct one.
 //
 // # What is not compared
 //
@@ -47,6 +51,9 @@ import (
 //
 // The drawn workloads have few pods, and none of your annotations. If your wrapper changes a limit
 // only for some workloads, put such a workload into Start.
+//
+// Their minReadySeconds is at most 10, and the template of a CronJob has no parallelism. So a
+// wrapper passes that always sets minReadySeconds to 30, unless Start has a higher value.
 func BoundedScope(s Subject, wrapper func(workloads.Kind) workloads.Kind) Scope {
 	scope := WrapperScope(s, wrapper)
 	w, shownBounds := scope.wrapped, scope.Step
