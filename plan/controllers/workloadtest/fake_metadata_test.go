@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	appsv1apply "k8s.io/client-go/applyconfigurations/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -72,6 +73,22 @@ func TestWithGenerations(t *testing.T) {
 			}
 		})
 	}
+}
+
+// An operator that caches only metadata can still patch a spec.
+func TestWithGenerationsAndPartialMetadata(t *testing.T) {
+	c, d := withGenerations(fake.NewClientBuilder().Build()), deployment(1, "web:1")
+	check(t, c.Create(t.Context(), d))
+	partial := &metav1.PartialObjectMetadata{ObjectMeta: d.ObjectMeta}
+	partial.SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("Deployment"))
+
+	check(t, c.Patch(t.Context(), partial, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":3}}`))))
+
+	d = get(t, c, d)
+	if d.Generation != 2 || *d.Spec.Replicas != 3 {
+		t.Errorf("got generation %d with %d replicas, want 2 with 3", d.Generation, *d.Spec.Replicas)
+	}
+	expect(t, partial.ResourceVersion, d.ResourceVersion)
 }
 
 func TestFakeSetsTheCreationTimestampOnce(t *testing.T) {

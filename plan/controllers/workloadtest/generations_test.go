@@ -70,8 +70,13 @@ func countGeneration(ctx context.Context, c client.Client, obj client.Object, wr
 	if generation == after.GetGeneration() {
 		return nil
 	}
+	after.SetGeneration(generation) // obj may have only the metadata
+	if err := c.Update(ctx, &after); err != nil {
+		return err
+	}
 	obj.SetGeneration(generation)
-	return c.Update(ctx, obj)
+	obj.SetResourceVersion(after.GetResourceVersion())
+	return nil
 }
 
 func copyAsJSON(from, to any) error {
