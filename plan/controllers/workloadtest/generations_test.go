@@ -16,7 +16,8 @@ import (
 //
 //	operator := &AppReconciler{Client: withGenerations(fakeClient)}
 //
-// It does not see a write to the subresource scale.
+// Also create and edit your own resource through it, or the generation of that resource stays the
+// same. The client does not see a write to the subresource scale.
 func withGenerations(fakeClient client.WithWatch) client.WithWatch {
 	return interceptor.NewClient(fakeClient, interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
