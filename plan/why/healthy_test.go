@@ -22,7 +22,14 @@ func TestHealthyWorkloads(t *testing.T) {
 	givenUp := withText(failedMigration(), "failed: 4", "failed: 4, conditions: [{type: Failed, status: 'True'}]")
 	server := podYAML("web-aaaaa", "n1", 60, readyFor(59, ""))
 	dailyCrash := notReady(sixthRestart(6*24*60, 24*60))
-	complete := fmt.Sprintf("completionTime: %q, conditions: [{type: Complete, status: 'True'}]", minutesAgo(5))
+	finishedRun := func(name string, started, ended float64) string {
+		return runOfSync(name, started, fmt.Sprintf("completionTime: %q, conditions: [{type: Complete, status: 'True'}]", minutesAgo(ended)))
+	}
+	runsForHours := withText(behindActiveRun(5, readyFor(40, "")), minutesAgo(40), minutesAgo(220))
+	withOldImage := func(podStatus string) objects {
+		all := behindActiveRun(5, podStatus)
+		return append(objects{all[0]}, withText(all[1:], "shop:1", "shop:0")...)
+	}
 	draining := deletedNamespace("NamespaceContentRemaining")
 	probeKill := eventYAML("Pod/web-aaaaa", "Normal Killing", "Container app failed liveness probe, will be restarted", 1, 0.6, 0.6)
 	withProbe := func(all objects) objects {
@@ -218,10 +225,24 @@ func TestHealthyWorkloads(t *testing.T) {
 				"that run cannot start, and a manual run has succeeded": {behindActiveRun(5, invalidImageStatus)},
 				"the Job of that manual run still exists": {
 					behindActiveRun(5, invalidImageStatus),
-					{runOfSync("manual", 15, complete)},
+					{finishedRun("manual", 15, 5)},
 				},
 				"runs may overlap": {withText(behindActiveRun(65, readyFor(40, "")), "Forbid", "Allow")},
 			},
+		},
+		{
+			name:    "a run takes hours as usual, and a manual run beside it was short",
+			objects: []objects{runsForHours, {finishedRun("earlier", 460, 225), finishedRun("manual", 6, 5)}},
+			says:    onItsWay,
+			broken: neighbors{
+				"the earlier run was short, too": {runsForHours, {finishedRun("earlier", 250, 249), finishedRun("manual", 6, 5)}},
+			},
+		},
+		{
+			name:    "the active run has the old template, and a manual run has succeeded",
+			objects: []objects{withOldImage(readyFor(40, "")), {finishedRun("manual", 15, 5)}},
+			says:    onItsWay,
+			broken:  neighbors{"the active run cannot start": {withOldImage(invalidImageStatus), {finishedRun("manual", 15, 5)}}},
 		},
 		{
 			name:    "a longer deadline has let a skipped run start",

@@ -41,6 +41,9 @@ func hasSucceeded(job *batchv1.Job) bool { return job.Status.CompletionTime != n
 func activeRuns(cluster *subject.Cluster, cj *batchv1.CronJob) (runs []*batchv1.Job) {
 	good, last := newestJob(cluster, cj, hasSucceeded), lastJob(cluster, cj)
 	older := generic.Filter(objects.OfType[*batchv1.Job](cluster.Owned()[cj.UID]), func(job *batchv1.Job) bool {
+		if blocksLaterRuns(cj, job) && objects.HasEnded(last) {
+			return true // also with an old template, since it cannot hide a failure of the newest run
+		}
 		isOvertaken := good != nil && job.CreationTimestamp.Before(&good.CreationTimestamp) && !blocksLaterRuns(cj, job)
 		return job != last && !objects.HasEnded(job) && !isOvertaken && !subject.HasOtherJobs(cj, job)
 	})
