@@ -115,6 +115,8 @@ func (s Subject) checkInvalid(t *rapid.T) {
 	}
 	slices.Sort(mistakes)
 	mistake := rapid.SampledFrom(mistakes).Draw(t, "mistake")
+	w := s.wrapped
+	mayReturnEarly := w != nil && w.plannerRefuses(mistake) && !w.callsPlannerDirectly(at)
 	list := at.List
 	if mistake == missing {
 		at.Workload = reflect.Zero(reflect.TypeOf(at.Workload)).Interface().(plan.Object)
@@ -122,7 +124,7 @@ func (s Subject) checkInvalid(t *rapid.T) {
 		s.Invalid[mistake](&at)
 	}
 	observed := workloads.Observed{Now: at.Now, List: list}
-	if w := s.wrapped; w != nil && w.plannerRefuses(mistake) && !w.callsPlanner(at.Policy, at.Workload, observed) {
+	if mayReturnEarly && !w.callsPlanner(at.Policy, at.Workload, observed) {
 		return // a wrapper may return before the planner validates
 	}
 	result, err := s.Kind(at.Policy).Plan(at.Workload, observed)

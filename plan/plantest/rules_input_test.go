@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -29,6 +31,11 @@ func TestInvalidInputBehindAWrapper(t *testing.T) {
 		result, _ := workloads.ReplicaSet(replicaset.Policy{}).Plan(workload, observed)
 		return result, nil
 	}
+	callsDirectly := func(_ plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		seen := replicaset.Observed{Now: observed.Now, Pods: objects.OfType[*corev1.Pod](observed.List("Pod"))}
+		result, _ := replicaset.Plan(workload.(*appsv1.ReplicaSet), seen, replicaset.Policy{})
+		return workloads.Result{Result: result.Result}, nil
+	}
 	const swallowed = "observed.now is invalid"
 	builtIn := plantest.ReplicaSets()
 	for name, test := range map[string]struct {
@@ -40,6 +47,7 @@ func TestInvalidInputBehindAWrapper(t *testing.T) {
 		"the outer wrapper returns early":      {subject: wrap(wrap(builtIn, unchanged), skipsDeleted)},
 		"swallows the error":                   {subject: wrap(builtIn, swallows), want: swallowed},
 		"the inner wrapper swallows the error": {subject: wrap(wrap(builtIn, swallows), skipsDeleted), want: swallowed},
+		"swallows that of a direct call":       {subject: wrap(builtIn, callsDirectly), want: swallowed},
 		"swallows that of its own planner":     {subject: wrap(builtIn, swallowsItsOwn), want: swallowed},
 	} {
 		t.Run(name, func(t *testing.T) {
