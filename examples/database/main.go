@@ -9,8 +9,8 @@
 // import github.com/jackc/pgx/v5/stdlib, and pass the result of sql.Open("pgx", address) to [Load].
 // host.go shows when to save, and examples/processes shows how to run real pods.
 //
-// The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and a role
-// in that database instead.
+// The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and a
+// role in that database instead.
 package main
 
 import (

@@ -16,8 +16,8 @@ import (
 // The newest saves are in the file NAME-wal, which gets the same mode:
 //
 //   - A copy of NAME alone is no backup. Use the statement VACUUM INTO, and protect its result.
-//   - To restore a backup, stop the host, and first move NAME-wal and NAME-shm away. Otherwise SQLite
-//     writes parts of newer saves into the restored file.
+//   - To restore a backup, stop the host, and first move NAME-wal and NAME-shm away. Otherwise
+//     SQLite writes parts of newer saves into the restored file.
 //   - If NAME-wal is lost or damaged, SQLite returns an older save without an error. Like an old
 //     backup, that can repeat a wipe. The reclaim policy Retain prevents that.
 func OpenSQLite(name string) (*sql.DB, error) {

@@ -31,8 +31,8 @@
 //     schedule starts at that time.
 //  3. Generations. Set metadata.generation to 1, and raise it when the spec changes. Otherwise a
 //     Deployment trusts an old status of its ReplicaSets, and exceeds maxSurge or maxUnavailable.
-//  4. Resource versions. Give each write a higher decimal resourceVersion, and answer an update of an
-//     older version with Conflict. Otherwise a plan overwrites a newer change, or Reconcile waits
+//  4. Resource versions. Give each write a higher decimal resourceVersion, and answer an update of
+//     an older version with Conflict. Otherwise a plan overwrites a newer change, or Reconcile waits
 //     forever for its own writes.
 //  5. Unique names. Answer a second object of the same name with AlreadyExists. Otherwise a request
 //     that is sent twice creates two pods, or runs a Job twice. Put a workload without a namespace
@@ -62,7 +62,7 @@
 //
 // A planner sees only the present object, so it cannot notice a forbidden edit. Most of the harm
 // below comes without a Warning. You need not implement these rules: copy the functions from
-// the example of [github.com/kubeplan/kubeplan/plan/host/hosttest.TestAdmission], and run that check.
+// the example of [github.com/kubeplan/kubeplan/plan/host/hosttest.TestAdmission], and run it.
 //
 // Immutable fields. Refuse a change of these fields:
 //
