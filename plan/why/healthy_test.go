@@ -239,6 +239,11 @@ func TestHealthyWorkloads(t *testing.T) {
 			},
 		},
 		{
+			name:    "the work has grown, as a long manual run shows",
+			objects: []objects{runsForHours, {finishedRun("earlier", 250, 249), finishedRun("manual", 185, 5)}},
+			says:    onItsWay,
+		},
+		{
 			name:    "the active run has the old template, and a manual run has succeeded",
 			objects: []objects{withOldImage(readyFor(40, "")), {finishedRun("manual", 15, 5)}},
 			says:    onItsWay,
