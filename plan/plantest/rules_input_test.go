@@ -36,6 +36,14 @@ func TestInvalidInputBehindAWrapper(t *testing.T) {
 		result, _ := replicaset.Plan(workload.(*appsv1.ReplicaSet), seen, replicaset.Policy{})
 		return workloads.Result{Result: result.Result}, nil
 	}
+	writesIdleStatus := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		if objects.Replicas(workload) != 0 || len(observed.List("Pod")) > 0 {
+			return planner(workload, observed)
+		}
+		idle := workload.(*appsv1.ReplicaSet).DeepCopy()
+		idle.Status = appsv1.ReplicaSetStatus{ObservedGeneration: idle.Generation, TerminatingReplicas: new(int32)}
+		return workloads.Result{Result: plan.Result{Actions: []plan.Action{plan.UpdateStatus{Before: workload, After: idle}}}}, nil
+	}
 	const swallowed = "observed.now is invalid"
 	builtIn := plantest.ReplicaSets()
 	for name, test := range map[string]struct {
@@ -43,6 +51,7 @@ func TestInvalidInputBehindAWrapper(t *testing.T) {
 		want    string
 	}{
 		"returns early":                        {subject: wrap(builtIn, skipsDeleted)},
+		"returns early with its own status":    {subject: wrap(builtIn, writesIdleStatus)},
 		"the inner wrapper returns early":      {subject: wrap(wrap(builtIn, skipsDeleted), unchanged)},
 		"the outer wrapper returns early":      {subject: wrap(wrap(builtIn, unchanged), skipsDeleted)},
 		"swallows the error":                   {subject: wrap(builtIn, swallows), want: swallowed},

@@ -50,7 +50,9 @@ import (
 // Wrap removes the mistakes in the spec and in the policy from Invalid, because a wrapper may
 // overwrite them. For the other mistakes, a wrapper that calls the planner has to return its error.
 // That check misses a direct call of a function such as replicaset.Plan if the wrapper changes each
-// plan. If the wrapper itself has to refuse a mistake, add that to Invalid after Wrap.
+// plan. It can fail a wrapper that returns before such a call at midnight, because a missing Now is
+// midnight, too. So call kind.Plan. If the wrapper itself has to refuse a mistake, add that to
+// Invalid after Wrap.
 func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 	w := wrapped{s, wrapper, new(atomic.Pointer[sight])}
 	s.Kind, s.Draw, s.Start = w.kind, w.draw, withTemplateGeneration(s.Start)
