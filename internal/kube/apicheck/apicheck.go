@@ -11,6 +11,7 @@ package apicheck
 import (
 	"slices"
 
+	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -63,8 +64,8 @@ func check(obj, before plan.Object, isStrict bool) field.ErrorList {
 
 func checkObject(obj plan.Object, isStrict bool) field.ErrorList {
 	errs := append(checkMetadata(obj), walk(obj)...)
-	if isStrict {
-		errs = append(errs, askPlanners(obj)...)
+	if cj, isCronJob := obj.(*batchv1.CronJob); isCronJob && isStrict {
+		errs = append(errs, rejectedInCronJob(cj)...)
 	}
 	return shorten(errs)
 }

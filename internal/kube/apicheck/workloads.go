@@ -1,17 +1,13 @@
 package apicheck
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	utilvalidation "k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -19,8 +15,6 @@ import (
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/objects"
 	"github.com/kubeplan/kubeplan/internal/planner/speccheck"
-	"github.com/kubeplan/kubeplan/job"
-	"github.com/kubeplan/kubeplan/plan"
 )
 
 // checkSelector requires a selector that matches the template beside it, and pods that keep
@@ -77,36 +71,4 @@ func checkCronJob(p part, cj *batchv1.CronJob) {
 	} else if _, err := cronjob.ParseSchedule(schedule); err != nil && schedule != "" {
 		p.add(field.Invalid(at("spec.schedule"), schedule, err.Error()))
 	}
-}
-
-// askPlanners returns what the planners refuse in a CronJob and in its Jobs. For the other kinds,
-// the first plan says that. The Job of a CronJob may not be planned for a month.
-func askPlanners(obj plan.Object) (errs field.ErrorList) {
-	cj, isCronJob := obj.(*batchv1.CronJob)
-	if !isCronJob {
-		return nil
-	}
-	now, name := time.Unix(1, 0), metav1.ObjectMeta{Name: "a", UID: "a"}
-	collect := func(prefix string, err error) {
-		if all := utilerrors.Aggregate(nil); errors.As(err, &all) {
-			for _, err := range all.Errors() {
-				if invalid := (*field.Error)(nil); errors.As(err, &invalid) && invalid.Field != "spec.schedule" {
-					invalid.Field = prefix + invalid.Field
-					errs = append(errs, invalid)
-				}
-			}
-		}
-	}
-	zone, _ := time.LoadLocation(cronjob.TimeZone(cj))
-	zone = cmp.Or(zone, time.UTC) // the planner reports an unknown zone. With nil, it would blame the caller
-	_, err := cronjob.Plan(&batchv1.CronJob{ObjectMeta: name, Spec: cj.Spec}, cronjob.Observed{Now: now, Zone: zone}, cronjob.Policy{})
-	if collect("", err); len(errs) > 0 {
-		return errs
-	}
-	spec := cj.Spec.JobTemplate.Spec.DeepCopy()
-	spec.Template.Labels = nil // the server generates some, and the others are checked already
-	spec.Template.Annotations = nil
-	_, err = job.Plan(&batchv1.Job{ObjectMeta: name, Spec: *spec}, job.Observed{Now: now}, job.Policy{})
-	collect("spec.jobTemplate.", err)
-	return errs
 }

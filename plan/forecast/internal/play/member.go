@@ -114,3 +114,9 @@ func (p *Player) checkPolicy(workload plan.Object) error {
 func (m *member) runsOn(node string) bool {
 	return slices.ContainsFunc(m.Pods(), func(pod *corev1.Pod) bool { return pod.Spec.NodeName == node })
 }
+
+// planAlone returns the error of a planner for a workload that has nothing below it.
+func planAlone(kind workloads.Kind, workload plan.Object) error {
+	_, err := kind.Plan(workload, workloads.Observed{Now: workload.GetCreationTimestamp().Time, List: func(string) []plan.Object { return nil }})
+	return err
+}

@@ -135,7 +135,6 @@ func RefusalOf(obj, before plan.Object) error {
 	if err := apicheck.Refusal(obj, before); err != nil || !objects.IsWorkload(obj) {
 		return err
 	}
-	kind, _ := workloads.Find(plan.KindOf(obj).Kind)
 	validate := func(workload plan.Object) error {
 		workload = generic.DeepCopy(workload)
 		workload.SetResourceVersion("")
@@ -144,16 +143,10 @@ func RefusalOf(obj, before plan.Object) error {
 		if err != nil {
 			return nil // the simulated API server says so when the object is written
 		}
-		return planAlone(kind, stored)
+		return apicheck.Rejected(stored).ToAggregate()
 	}
 	if err := validate(obj); err != nil && (before == nil || validate(before) == nil) {
 		return manifest.Flat(err)
 	}
 	return nil
-}
-
-// planAlone returns the error of a planner for a workload that has nothing below it.
-func planAlone(kind workloads.Kind, workload plan.Object) error {
-	_, err := kind.Plan(workload, workloads.Observed{Now: workload.GetCreationTimestamp().Time, List: func(string) []plan.Object { return nil }})
-	return err
 }
