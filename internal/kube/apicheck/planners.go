@@ -1,9 +1,9 @@
 package apicheck
 
 import (
-	"cmp"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -49,11 +49,25 @@ func planWithoutTime(workload plan.Object) (err error) {
 	case *batchv1.Job:
 		_, err = job.Plan(workload, job.Observed{}, job.Policy{})
 	case *batchv1.CronJob:
-		zone, _ := time.LoadLocation(cronjob.TimeZone(workload)) // the planner reports an unknown zone
-		zone = cmp.Or(zone, time.UTC)                            // with nil, it would blame the caller
-		_, err = cronjob.Plan(workload, cronjob.Observed{Zone: zone}, cronjob.Policy{})
+		_, err = cronjob.Plan(workload, cronjob.Observed{Zone: zoneOf(workload)}, cronjob.Policy{})
 	}
 	return err
+}
+
+// zones has the loaded time zones by name. To read their file costs more than the validation.
+var zones sync.Map
+
+func zoneOf(cj *batchv1.CronJob) *time.Location {
+	name := cronjob.TimeZone(cj)
+	if known, isKnown := zones.Load(name); isKnown {
+		return known.(*time.Location)
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		return time.UTC // the planner reports the unknown zone. With nil, it would blame the caller
+	}
+	zones.Store(name, zone)
+	return zone
 }
 
 // anyStored stands for the metadata of a stored workload, if only the spec is checked.
@@ -62,9 +76,11 @@ var anyStored = metav1.ObjectMeta{Name: "a", UID: "a"}
 // RejectedInJobs returns the fields of a CronJob for which the planner would reject its Jobs.
 func RejectedInJobs(cj *batchv1.CronJob) field.ErrorList {
 	spec := cj.Spec.JobTemplate.Spec
-	// The server generates the selector and some labels. The rules of the CronJob check the rest.
-	spec.Template.ObjectMeta = metav1.ObjectMeta{}
-	spec.Selector, spec.ManualSelector = nil, nil
+	// The rules of the CronJob cover the selector, the labels and the annotations. One short label
+	// takes their place, since it is quicker to validate than the generated labels.
+	label := map[string]string{"a": ""}
+	spec.Template.ObjectMeta = metav1.ObjectMeta{Labels: label}
+	spec.Selector, spec.ManualSelector = &metav1.LabelSelector{MatchLabels: label}, new(true)
 	errs := Rejected(&batchv1.Job{ObjectMeta: anyStored, Spec: spec})
 	for _, err := range errs {
 		err.Field = "spec.jobTemplate." + err.Field
