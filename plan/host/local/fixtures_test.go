@@ -47,6 +47,14 @@ func (m *machine) parse(manifest string) plan.Object {
 	return obj
 }
 
+// read returns a manifest with its Go type.
+func (m *machine) read(manifest string) plan.Object {
+	m.t.Helper()
+	all, err := local.Read(fstest.MapFS{"a.yaml": fileWith("", manifest)}, "a.yaml")
+	m.must(nil, err)
+	return all[0]
+}
+
 func (m *machine) apply(manifests ...string) {
 	m.t.Helper()
 	for _, manifest := range manifests {
