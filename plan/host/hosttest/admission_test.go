@@ -248,6 +248,25 @@ func TestJobsRunBehindTheExample(t *testing.T) {
 	}
 }
 
+func TestExampleRefusesWhatGetsNoPods(t *testing.T) {
+	invalid := jobManifest()
+	invalid.Spec.BackoffLimit = new(int32(-1))
+	if _, err := admitCreate(time.Now(), invalid); !apierrors.IsInvalid(err) {
+		t.Errorf("the creation gets the error %v", err)
+	}
+	if _, err := admitUpdate(jobManifest(), invalid); !apierrors.IsInvalid(err) {
+		t.Errorf("the edit gets the error %v", err)
+	}
+	if _, err := admitUpdate(invalid, invalid); err != nil {
+		t.Errorf("an old mistake is refused: %v", err)
+	}
+	edited := jobManifest()
+	edited.Spec.Template.Spec.Containers[0].Image = "other"
+	if _, err := admitUpdate(invalid, edited); err == nil || strings.Contains(err.Error(), "no pods") {
+		t.Errorf("the example does not know the pods, and returns %v", err)
+	}
+}
+
 func TestExampleKeepsConflicts(t *testing.T) {
 	store := &table{rows: map[string]plan.Object{}}
 	outdated, err := store.write(plan.Create{Object: jobManifest()})

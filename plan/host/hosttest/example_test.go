@@ -16,14 +16,16 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host"
 	"github.com/kubeplan/kubeplan/plan/host/hosttest"
+	"github.com/kubeplan/kubeplan/plan/host/local"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
 // admitCreate returns what an API server would store for a new object, or its refusal. Your store
 // first makes a name from generateName, and afterward assigns the UID and the resourceVersion.
 func admitCreate(now time.Time, sent plan.Object) (plan.Object, error) {
 	obj, err := new(apiserver.Server).Create(now, portable(sent))
-	if err != nil {
+	if err := cmp.Or(err, checkWorkload(apiserver.Server{}, sent)); err != nil {
 		return nil, err
 	}
 	obj.SetUID("") // each new Server chooses the same one
@@ -37,11 +39,25 @@ func admitUpdate(stored, sent plan.Object) (plan.Object, error) {
 	if err := scratch.Load(portable(stored)); err != nil {
 		return nil, err
 	}
+	before := scratch
 	obj, err := scratch.Update(portable(sent))
-	if err == nil {
-		obj.SetResourceVersion(cmp.Or(sent.GetResourceVersion(), stored.GetResourceVersion()))
+	// The error of Update comes first. Apply does not see your pods, so it could advise a deletion.
+	if err := cmp.Or(err, checkWorkload(before, sent)); err != nil {
+		return nil, err
 	}
-	return obj, err
+	obj.SetResourceVersion(cmp.Or(sent.GetResourceVersion(), stored.GetResourceVersion()))
+	return obj, nil
+}
+
+// checkWorkload refuses a workload that would get no pods. If a wrapper of yours corrects such
+// mistakes, leave its kind out of local.New.
+func checkWorkload(store apiserver.Server, sent plan.Object) error {
+	if _, isWorkload := workloads.Find(plan.KindOf(sent).Kind); !isWorkload {
+		return nil
+	}
+	trial := local.New(workloads.All()...)
+	trial.Store = store
+	return trial.Apply(time.Now(), portable(sent))
 }
 
 // portable returns a copy without the fields that are wrong in another store.
@@ -105,7 +121,7 @@ func (t *table) Get(_ context.Context, ref plan.Ref) (plan.Object, error) {
 
 func (t *table) Record(plan.Event) {}
 
-// A store borrows its admission from the simulated API server. Copy the first three functions. Call
+// A store borrows its admission from the simulated API server. Copy the first four functions. Call
 // admitCreate for each Create, also from a plan. Call admitUpdate for each edit of a user.
 //
 // The Updates of plans need no admission. They pass it, unless your store reformats the data of a
