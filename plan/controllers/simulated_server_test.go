@@ -157,6 +157,19 @@ var storeScenes = map[string]storeScene{
 		},
 		want: "ok Invalid Invalid", simulated: "ok ok ok", difference: "The timeZone of a CronJob is not checked",
 	},
+	"misspell a strategy": {
+		kind: "Deployment", spec: sceneApp,
+		play: func(s *storeSession) { s.edit(`{spec: {strategy: {type: recreate}}}`) },
+		want: "Invalid", simulated: "ok", difference: "Most fields of a single workload kind are not checked",
+	},
+	"omit required fields": {
+		kind: "Deployment", spec: sceneApp,
+		play: func(s *storeSession) {
+			s.edit(`{spec: {template: {spec: {containers: [{name: main, image: app, readinessProbe: {}}]}}}}`)
+			s.edit(`{spec: {template: {spec: {volumes: [{name: config, configMap: {}}]}}}}`)
+		},
+		want: "Invalid Invalid", simulated: "ok ok", difference: "Many required fields may be missing",
+	},
 }
 
 // The store of the local host answers as a real API server does, or its comment says otherwise.

@@ -18,7 +18,8 @@
 // # The duties of a store
 //
 // To keep the objects in a database, prefer the local host with one row for each object, as in the
-// [database example]. It leaves you none of these duties.
+// [database example]. It leaves you none of these duties, except to check a kind with a wrapper: see
+// [github.com/kubeplan/kubeplan/plan/host/local.Host.Apply].
 //
 // If other programs write the objects, too, implement [Server] and [View] on your store. Carry out
 // each action as the comment of its type says, and keep these rules of the Kubernetes API server.
@@ -80,8 +81,10 @@
 //     rolled out.
 //
 // Valid objects. Refuse an invalid object. Otherwise its planner returns an error and replaces no
-// lost pod, or an update replaces a working pod with one that cannot start. That example finds
-// the common mistakes. Only the planner finds some others, so report the errors of Reconcile.
+// lost pod, or an update replaces a working pod with one that cannot start. That example refuses
+// the common mistakes, and asks the built-in planners. It accepts the omissions that package
+// [github.com/kubeplan/kubeplan/plan/sim/apiserver] lists. It also accepts a mistake that is already
+// stored, so report the errors of Reconcile.
 //
 // A fresh start. A new object may be a copy from "kubectl get" or from a backup:
 //
