@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -29,6 +31,24 @@ func TestLoadReturnsWhatWasSaved(t *testing.T) {
 	remove(t, h, "StatefulSet", "db")
 	check(t, h.stepUntilIdle(t.Context()))
 	saveAndCompare(t, h)
+}
+
+func TestSavedTablesOpen(t *testing.T) {
+	db := newDB(t)
+	tables, err := os.ReadFile("testdata/tables-1.sql")
+	check(t, err)
+	execute(t, db, string(tables))
+	h := start(t, db)
+	check(t, h.stepUntilIdle(t.Context()))
+	if pods := len(h.Store.List("Pod", "")); pods != 3 || h.output() != "" {
+		t.Errorf("the host has %d pods, and prints %q", pods, h.output())
+	}
+	loaded := asJSON(t, h.Store)
+	for _, object := range regexp.MustCompile(`\{.*\}`).FindAllString(string(tables), -1) {
+		if !strings.Contains(loaded, object) {
+			t.Errorf("the store lacks %s", object)
+		}
+	}
 }
 
 func TestSaveWritesOnlyWhatHasChanged(t *testing.T) {
