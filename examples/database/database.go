@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
@@ -36,6 +37,10 @@ type Database struct {
 // Load creates the tables if they are missing, and reads the last save into the store of a new host.
 // After an error, the store and the rows are unchanged. Load and Save can wait for a lock of another
 // program, so give ctx a deadline.
+//
+// Load refuses a store that has objects. To move a saved file into a new database, call Load, then
+// json.Unmarshal into the same store, and then Save. Do that only once: later, the file is an old
+// backup, and can repeat a wipe.
 func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, error) {
 	// Look first, since a role may be allowed to use the tables, but not to create them.
 	if _, missing := db.ExecContext(ctx, `SELECT id FROM kubeplan_store`); missing != nil {
@@ -64,15 +69,37 @@ func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, 
 	}
 	metadata := map[string]string{"resourceVersion": version}
 	list, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "metadata": metadata, "items": items})
-	if err := errors.Join(err, tx.Commit()); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	if err := store.UnmarshalJSON(list); err != nil {
+	var loaded apiserver.Server
+	if err := loaded.UnmarshalJSON(list); err != nil {
 		return nil, fmt.Errorf("kubeplan_store, version %q: %w", version, err)
 	}
+	if err := checkEmpty(store, count); err != nil {
+		return nil, err
+	}
+	if err := tx.Commit(); err != nil {
+		return nil, err
+	}
+	*store = loaded
 	d := &Database{db: db, store: store, token: token}
 	d.saved = d.objects()
 	return d, nil
+}
+
+// checkEmpty refuses a store whose objects Load would drop.
+func checkEmpty(store *apiserver.Server, rows int) error {
+	hasObjects := func(kind string) bool { return len(store.List(kind, "")) > 0 }
+	switch {
+	case !slices.ContainsFunc(store.Kinds(), hasObjects):
+		return nil
+	case rows > 0: // the advice below would overwrite them
+		return errors.New("the store already has objects, and so has the database: call Load first, on a new host, " +
+			"and restore no file. Move a saved file only into a database without objects")
+	}
+	return errors.New("the store already has objects, which Load would drop: to move them into the database, " +
+		"call Load first, then json.Unmarshal or Apply, and then Save. Afterward, never restore the old file again")
 }
 
 func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {

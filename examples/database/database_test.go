@@ -51,6 +51,29 @@ func TestSavedTablesOpen(t *testing.T) {
 	}
 }
 
+func TestMoveAFileIntoTheDatabase(t *testing.T) {
+	db, old := newDB(t), startWithPods(t, newDB(t)).Store
+	file := asJSON(t, old)
+	wantRefusal := func(advice string) {
+		t.Helper()
+		if _, err := Load(t.Context(), db, &old); !strings.Contains(fmt.Sprint(err), advice) {
+			t.Errorf("got the error %v, want %q", err, advice)
+		}
+		if asJSON(t, old) != file {
+			t.Error("Load has changed the store")
+		}
+	}
+	wantRefusal("call Load first, then json.Unmarshal or Apply, and then Save")
+
+	h := start(t, db)
+	check(t, json.Unmarshal([]byte(file), &h.Store))
+	check(t, h.database.Save(t.Context()))
+	wantRefusal("restore no file")
+	if got := asJSON(t, start(t, db).Store); got != file {
+		t.Errorf("the database has %s", got)
+	}
+}
+
 func TestSaveWritesOnlyWhatHasChanged(t *testing.T) {
 	db := newDB(t)
 	h := startWithPods(t, db)
