@@ -19,8 +19,8 @@ const createTables = `
 CREATE TABLE IF NOT EXISTS kubeplan_objects (uid TEXT PRIMARY KEY, name TEXT NOT NULL, object TEXT NOT NULL, checksum TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT NOT NULL, objects INTEGER NOT NULL, token TEXT NOT NULL)`
 
-// ErrOutdated means that the database has changed since the last successful Load or Save.
-var ErrOutdated = errors.New("another host has saved, a backup was restored, or a failed save was committed: restart, with one host")
+// ErrOutdated means that the database no longer has what this host has loaded or saved.
+var ErrOutdated = errors.New("another host has saved, or the database has returned to an older save: restart, with one host")
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may
 // read the rows, which include Secrets. Only one program may run a host on them: the database is no
@@ -32,6 +32,10 @@ type Database struct {
 	// saved has the UID of each saved object. The store replaces an object to change it, so a new
 	// pointer shows a change. A resourceVersion does not, since it can repeat.
 	saved map[plan.Object]string
+	// These describe a save whose commit has returned an error. The database may have that save all
+	// the same, if only its answer was lost.
+	unconfirmedToken string
+	unconfirmed      map[plan.Object]string
 }
 
 // Load creates the tables if they are missing, and reads the last save into the store of a new host.
@@ -132,23 +136,34 @@ func (d *Database) Save(ctx context.Context) error {
 		return err
 	}
 	defer tx.Rollback()
-	// The token changes even if no object has. So an outdated host gets its error before a wipe.
-	const advance = `UPDATE kubeplan_store SET version = $1, objects = $2, token = $3 WHERE token = $4 RETURNING token`
-	var token string
-	err = tx.QueryRowContext(ctx, advance, d.store.Version(), len(objects), rand.Text(), d.token).Scan(&token)
-	if errors.Is(err, sql.ErrNoRows) {
-		return ErrOutdated
-	} else if err != nil {
+	token, err := d.advance(ctx, tx, len(objects))
+	if errors.Is(err, ErrOutdated) && d.unconfirmed != nil {
+		d.token, d.saved, d.unconfirmed = d.unconfirmedToken, d.unconfirmed, nil
+		token, err = d.advance(ctx, tx, len(objects))
+	}
+	if err != nil {
 		return err
 	}
 	if err := d.writeRows(ctx, tx, objects); err != nil {
 		return err
 	}
 	if err := tx.Commit(); err != nil {
+		d.unconfirmedToken, d.unconfirmed = token, objects
 		return err
 	}
-	d.token, d.saved = token, objects
+	d.token, d.saved, d.unconfirmed = token, objects, nil
 	return nil
+}
+
+// advance replaces the token of the last save, even if no object has changed. So an outdated host
+// gets its error before a wipe.
+func (d *Database) advance(ctx context.Context, tx *sql.Tx, objects int) (token string, err error) {
+	const update = `UPDATE kubeplan_store SET version = $1, objects = $2, token = $3 WHERE token = $4 RETURNING token`
+	err = tx.QueryRowContext(ctx, update, d.store.Version(), objects, rand.Text(), d.token).Scan(&token)
+	if errors.Is(err, sql.ErrNoRows) {
+		return "", ErrOutdated
+	}
+	return token, err
 }
 
 func (d *Database) writeRows(ctx context.Context, tx *sql.Tx, objects map[plan.Object]string) error {

@@ -136,7 +136,7 @@ func TestOutdatedHostChangesNothing(t *testing.T) {
 			apply(t, other, configMap("b", "1"))
 			saveAndCompare(t, other)
 		},
-		"the answer to a commit was lost": func(t *testing.T, _ *sql.DB, h *host) {
+		"the host does not know its last save": func(t *testing.T, _ *sql.DB, h *host) {
 			before := *h.database
 			apply(t, h, configMap("b", "1"))
 			saveAndCompare(t, h)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -51,11 +52,14 @@ func (h *host) stepUntilIdle(ctx context.Context) error {
 	return nil
 }
 
-// step saves each decision before it touches a pod or a disk.
+// step saves each decision before it touches a pod or a disk. So while it waits for the database,
+// the pods keep running, none starts, and no disk is wiped.
 func (h *host) step(ctx context.Context) error {
-	save := func() error { return h.database.Save(ctx) }
+	save := func() error { return saveWithRetries(ctx, h.database, h.out) }
 	h.Settle(time.Now())
-	if _, err := h.Reclaim(save, h.wipe); err != nil {
+	if _, err := h.Reclaim(save, h.wipe); errors.Is(err, errNotSaved) {
+		return err
+	} else if err != nil {
 		fmt.Fprintf(h.out, "  the next step tries again: %q\n", err)
 	}
 	if err := h.eachPod(h.bind); err != nil {

@@ -5,9 +5,12 @@
 // It begins the update of a StatefulSet, restarts its host, and shows that the update goes on. It
 // uses SQLite in a temporary folder, and simulates its pods.
 //
-// For your own host, copy database.go. For SQLite, open the file as sqlite.go does. For PostgreSQL,
-// import github.com/jackc/pgx/v5/stdlib, and pass the result of sql.Open("pgx", address) to [Load].
-// host.go shows when to save, and examples/processes shows how to run real pods.
+// For your own host, copy database.go and retry.go. host.go shows when to save, and
+// examples/processes shows how to run real pods. For SQLite, open the file as sqlite.go does.
+//
+// For PostgreSQL, import github.com/jackc/pgx/v5/stdlib, and pass the result of
+// sql.Open("pgx", address) to [Load]. First call its method SetConnMaxLifetime(time.Minute).
+// Otherwise a connection from a read-only period of the database stays read-only, and fails each save.
 //
 // The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and a
 // role in that database instead.

@@ -1,0 +1,49 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+)
+
+const (
+	saveDeadline = 10 * time.Minute // choose more than a restart or a failover of your database takes
+	saveTimeout  = time.Minute      // of one attempt, since a lost connection may never answer
+	savePause    = time.Second
+)
+
+// errNotSaved tells a failed save from a failed wipe in the error of Reclaim.
+var errNotSaved = errors.New("the store is not saved")
+
+// saveWithRetries repeats a failed save, so that a restart of the database does not end the host and
+// its pods. It gives up after ErrOutdated, at the deadline, or when ctx is done. Then end the program.
+//
+// The host does nothing else meanwhile. If it passes requests to its pods, as examples/processes
+// does, they must not need the lock that you hold for the save.
+func saveWithRetries(ctx context.Context, database *Database, log io.Writer) error {
+	ctx, cancel := context.WithTimeout(ctx, saveDeadline)
+	defer cancel()
+	var logged string
+	for {
+		attempt, cancel := context.WithTimeout(ctx, saveTimeout)
+		err := database.Save(attempt)
+		cancel()
+		if err == nil {
+			return nil
+		}
+		if errors.Is(err, ErrOutdated) || ctx.Err() != nil {
+			return fmt.Errorf("%w: %w", errNotSaved, err)
+		}
+		if err.Error() != logged {
+			logged = err.Error()
+			fmt.Fprintf(log, "  a failed save is repeated: %q\n", logged)
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("%w: %w, after the error: %w", errNotSaved, ctx.Err(), err)
+		case <-time.After(savePause):
+		}
+	}
+}
