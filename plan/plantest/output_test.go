@@ -8,14 +8,17 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
+	"github.com/kubeplan/kubeplan/replicaset"
 )
 
 // neverDeletes is a ReplicaSet planner that deletes no pod. That shows without any fault.
@@ -47,6 +50,28 @@ func neverRests(observed workloads.Observed, r *workloads.Result) {
 	if pods := observed.List("Pod"); r.Empty() && len(pods) > 0 && pods[0].GetDeletionTimestamp() == nil {
 		r.Actions = []plan.Action{plan.Delete{Object: plan.RefTo(pods[0])}}
 	}
+}
+
+func wakesHourly(observed workloads.Observed, r *workloads.Result) {
+	r.Wake = plan.Earliest(r.Wake, observed.Now.Add(time.Hour))
+}
+
+// withUnexpectedPolicy has a Goal that fails for the policy that its Draw sets.
+func withUnexpectedPolicy() plantest.Scope {
+	subject := plantest.Wrap(drawingStart(plantest.ReplicaSets()), showing())
+	draw := subject.Draw
+	subject.Draw = func(t *rapid.T) plantest.Snapshot {
+		at := draw(t)
+		at.Policy = replicaset.Policy{Burst: 1}
+		return at
+	}
+	subject.Goal = func(at plantest.Snapshot) error {
+		if at.Policy != nil {
+			return errors.New("there is a policy")
+		}
+		return nil
+	}
+	return plantest.Scope{Subject: subject}
 }
 
 func panics(workloads.Observed, *workloads.Result) { panic(errors.New("a bug")) }
@@ -83,6 +108,14 @@ var failing = map[string]struct {
 	"a history that does not come to rest": {
 		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, afterAnnotation(neverRests)) },
 		want: []string{annotates, `\d+ more steps`, "delete Pod", "does not come to rest", repeatsRandom},
+	},
+	"a history that needs Calendar": {
+		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, afterAnnotation(wakesHourly)) },
+		want: []string{annotates, `\d+ more steps`, `=> .* the clock keeps running.\s+If .* set Calendar`},
+	},
+	"a history with a drawn policy": {
+		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, withUnexpectedPolicy()) },
+		want: []string{`=> .*\s+The test has drawn the policy {"burst":1}`, `at.Policy.\(replicaset.Policy\)`},
 	},
 	"a cycle": {
 		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(neverRests)), 1000) },

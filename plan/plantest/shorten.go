@@ -108,10 +108,13 @@ func (h *history) replay(steps []step, settleSteps int) *history {
 	for goesOn := true; goesOn && len(steps) > 0; {
 		goesOn = again.next(nextPossible)
 	}
-	// The first event is the turn of a host, which could wait forever for its cache to catch up.
-	again.settle(func(events []event) int { return len(events) - 1 }, settleSteps)
+	again.settle(lastEvent, settleSteps)
 	return again
 }
+
+// lastEvent chooses without chance. The first event is the turn of a host, which could wait forever
+// for its cache to catch up.
+func lastEvent(events []event) int { return len(events) - 1 }
 
 // find returns the index of the step among the events, or -1.
 func (s step) find(events []event) int {
