@@ -58,6 +58,8 @@ func TestGuaranteePace(t *testing.T) {
 // A scale-down deletes pods in the order of Kubernetes: first unscheduled, pending and unready
 // pods, and then by deletion cost, pods per node and age.
 //
+// Definition: Pods per node count only if the ReplicaSet has a controller, such as a Deployment.
+//
 // Definition: The policy scaleDown replaces the criteria after the deletion cost.
 //
 // Definition: Pods that the policy keep selects are skipped.
