@@ -92,11 +92,9 @@ func TestRollout(t *testing.T) {
 					t.Errorf("a request has failed: %v", err)
 				}
 				m.change(func() {
-					ready := 0
-					for _, p := range m.processes {
-						ready += min(1, len(p.address))
-					}
-					if ready < 3 || len(m.processes) > 4 {
+					m.routing.Lock()
+					defer m.routing.Unlock()
+					if ready := len(m.ready); ready < 3 || len(m.processes) > 4 {
 						t.Errorf("%d of %d processes are ready, with maxUnavailable 0 and maxSurge 1", ready, len(m.processes))
 					}
 				})
@@ -117,6 +115,22 @@ func TestRollout(t *testing.T) {
 			t.Errorf("the version is %q (%v), want %s", version, err, want)
 		}
 	}
+}
+
+// A save holds the lock of the host, and can wait for minutes if it goes to a database.
+func TestServiceAnswersWhileTheHostIsBusy(t *testing.T) {
+	m := started(t, web("v1"))
+	service := httptest.NewServer(m)
+	defer service.Close()
+	awaitRollout(t, m)
+	m.change(func() {
+		response, err := (&http.Client{Timeout: timeout}).Get(service.URL)
+		must(t, err)
+		defer response.Body.Close()
+		if response.StatusCode != http.StatusOK {
+			t.Error(response.Status)
+		}
+	})
 }
 
 func TestKilledProcess(t *testing.T) {
