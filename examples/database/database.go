@@ -43,8 +43,8 @@ type Database struct {
 // program, so give ctx a deadline.
 //
 // Load refuses a store that has objects. To move a saved file into a new database, call Load, then
-// json.Unmarshal into the same store, and then Save. Do that only once: later, the file is an old
-// backup, and can repeat a wipe.
+// json.Unmarshal into the same store, and then Save. Rename the file before the host goes on: if it
+// is restored again, it overwrites newer rows, and can repeat a wipe.
 func Load(ctx context.Context, db *sql.DB, store *apiserver.Server) (*Database, error) {
 	// Look first, since a role may be allowed to use the tables, but not to create them.
 	if _, missing := db.ExecContext(ctx, `SELECT id FROM kubeplan_store`); missing != nil {
@@ -102,8 +102,8 @@ func checkEmpty(store *apiserver.Server, rows int) error {
 		return errors.New("the store already has objects, and so has the database: call Load first, on a new host, " +
 			"and restore no file. Move a saved file only into a database without objects")
 	}
-	return errors.New("the store already has objects, which Load would drop: to move them into the database, " +
-		"call Load first, then json.Unmarshal or Apply, and then Save. Afterward, never restore the old file again")
+	return errors.New("the store already has objects, which Load would drop: call Load first. To move a saved " +
+		"file into the database, then call json.Unmarshal and Save, and rename the file, so that it is restored only once")
 }
 
 func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {

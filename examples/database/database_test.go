@@ -63,7 +63,7 @@ func TestMoveAFileIntoTheDatabase(t *testing.T) {
 			t.Error("Load has changed the store")
 		}
 	}
-	wantRefusal("call Load first, then json.Unmarshal or Apply, and then Save")
+	wantRefusal("call Load first. To move a saved file into the database, then call json.Unmarshal and Save")
 
 	h := start(t, db)
 	check(t, json.Unmarshal([]byte(file), &h.Store))

@@ -9,8 +9,12 @@
 // examples/processes shows how to run real pods. For SQLite, open the file as sqlite.go does.
 //
 // For PostgreSQL, import github.com/jackc/pgx/v5/stdlib, and pass the result of
-// sql.Open("pgx", address) to [Load]. First call its method SetConnMaxLifetime(time.Minute).
-// Otherwise a connection from a read-only period of the database stays read-only, and fails each save.
+// sql.Open("pgx", address) to [Load]. Set these limits, or one connection can fail all saves:
+//
+//   - Call db.SetConnMaxLifetime(time.Minute). A connection from a read-only period of the database
+//     stays read-only.
+//   - Add idle_in_transaction_session_timeout=30s to the address. After a network failure, the
+//     server can keep the lock of a lost connection.
 //
 // The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and a
 // role in that database instead.

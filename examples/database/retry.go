@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	saveDeadline = 10 * time.Minute // choose more than a restart or a failover of your database takes
-	saveTimeout  = time.Minute      // of one attempt, since a lost connection may never answer
+	saveDeadline = 10 * time.Minute // choose more than a failover takes, or three of your largest saves
+	saveTimeout  = time.Minute      // of the first attempt, since a lost connection may never answer
 	savePause    = time.Second
 )
 
@@ -20,15 +20,18 @@ var errNotSaved = errors.New("the store is not saved")
 // saveWithRetries repeats a failed save, so that a restart of the database does not end the host and
 // its pods. It gives up after ErrOutdated, at the deadline, or when ctx is done. Then end the program.
 //
-// The host does nothing else meanwhile. If it passes requests to its pods, as examples/processes
-// does, they must not need the lock that you hold for the save.
+// The host does nothing else meanwhile. So serve requests without the lock that you hold for a save,
+// and cancel ctx some seconds after your program is told to stop.
 func saveWithRetries(ctx context.Context, database *Database, log io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, saveDeadline)
 	defer cancel()
-	var logged string
+	timeout, logged := saveTimeout, ""
 	for {
-		attempt, cancel := context.WithTimeout(ctx, saveTimeout)
+		attempt, cancel := context.WithTimeout(ctx, timeout)
 		err := database.Save(attempt)
+		if attempt.Err() != nil {
+			timeout *= 2 // a large save may need more time
+		}
 		cancel()
 		if err == nil {
 			return nil

@@ -109,6 +109,21 @@ func TestHostWaitsForItsDatabase(t *testing.T) {
 	}
 }
 
+func TestSlowSaveGetsMoreTime(t *testing.T) {
+	withFaultyDB(t, func(t *testing.T, db *faultyDB) {
+		h := start(t, db.DB)
+		db.commit = func(ctx context.Context, tx driver.Tx) error {
+			select {
+			case <-time.After(3 * saveTimeout):
+				return tx.Commit()
+			case <-ctx.Done():
+				return isDown(ctx, tx)
+			}
+		}
+		check(t, h.step(t.Context()))
+	})
+}
+
 func TestHostGivesUpAtTheDeadline(t *testing.T) {
 	withFaultyDB(t, func(t *testing.T, db *faultyDB) {
 		h := startBeforeWipe(t, db.DB)
