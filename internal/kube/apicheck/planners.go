@@ -76,8 +76,8 @@ var anyStored = metav1.ObjectMeta{Name: "a", UID: "a"}
 // RejectedInJobs returns the fields of a CronJob for which the planner would reject its Jobs.
 func RejectedInJobs(cj *batchv1.CronJob) field.ErrorList {
 	spec := cj.Spec.JobTemplate.Spec
-	// The rules of the CronJob cover the selector, the labels and the annotations. One short label
-	// takes their place, since it is quicker to validate than the generated labels.
+	// The rules of the CronJob cover the selector, and the syntax of labels and annotations. One short
+	// label takes their place, since it is quicker to validate than the generated labels.
 	label := map[string]string{"a": ""}
 	spec.Template.ObjectMeta = metav1.ObjectMeta{Labels: label}
 	spec.Selector, spec.ManualSelector = &metav1.LabelSelector{MatchLabels: label}, new(true)
