@@ -16,17 +16,18 @@ import (
 )
 
 // withAdvice adds how to go on, if the store has refused to change an immutable field of an invalid
-// workload. Such a workload comes from Store.Create, or from the saved store of an earlier version.
+// workload. That workload is a stub, or comes from Store.Create or from an earlier version.
 func (h *Host) withAdvice(err error, stored plan.Object) error {
 	refusal, isRefusal := errors.AsType[*apierrors.StatusError](err)
 	if !isRefusal || !apierrors.IsInvalid(err) {
 		return err
 	}
-	immutable, mistakes := immutableFields(refusal), h.mistakes(stored)
+	immutable := immutableFields(refusal)
+	mistakes := append(h.mistakes(stored), h.missingContainers(stored)...)
 	if len(immutable) == 0 || len(mistakes) == 0 {
 		return err
 	}
-	refusal.ErrStatus.Message += fmt.Sprintf(". The stored %s gets no new pods (%v). %s",
+	refusal.ErrStatus.Message += fmt.Sprintf(". The stored %s has a mistake (%v). %s",
 		plan.KindOf(stored).Kind, mistakes.ToAggregate(), h.advice(stored, mistakes, immutable))
 	return refusal
 }
@@ -46,12 +47,15 @@ func (h *Host) advice(stored plan.Object, mistakes field.ErrorList, immutable []
 	isImmutable := func(mistake *field.Error) bool {
 		return slices.ContainsFunc(immutable, func(path string) bool { return strings.HasPrefix(mistake.Field, path) })
 	}
+	// The fields of a Job depend on each other, so its correction can be in any of them.
+	needsReplacement := kind == "Job" || slices.ContainsFunc(mistakes, isImmutable)
+	isCutOff := h.missingContainers(stored) != nil // it may have lost its claim templates, too
 	switch {
-	case kind != "Job" && !slices.ContainsFunc(mistakes, isImmutable): // the fields of a Job depend on each other
-		return "Correct that mistake, and undo the change of " + strings.Join(immutable, " and ")
-	case !h.ownsPodsOrClaims(stored):
+	case (needsReplacement || isCutOff) && !h.ownsPodsOrClaims(stored):
 		return "It has no pods and owns no claims, so delete it with Store.Delete and the propagation policy Background. " +
-			"When it is gone, apply the manifest again"
+			"When it is gone, apply the manifest again, which starts a new " + kind
+	case !needsReplacement:
+		return "Correct that mistake, and undo the change of " + strings.Join(immutable, " and ")
 	case kind == "StatefulSet":
 		return "It has pods or owns claims, so keep it, and apply the manifest under another name. " +
 			"That StatefulSet gets new claims, without the old data"

@@ -51,6 +51,18 @@ func TestSavedInvalidWorkloadsAreCorrected(t *testing.T) {
 	wantMorePods("CronJob")
 }
 
+func TestAdviceForAFileThatWasCutOff(t *testing.T) {
+	m := newMachine(t)
+	m.apply(edited("StatefulSet", oneContainer, "", withClaims+",", ""))
+	m.run()
+	if err := m.refusal(detailed["StatefulSet"]); !says(err, "containers: Required") || !says(err, adviceToDelete) {
+		t.Error(err)
+	}
+	m.remove(m.read(detailed["StatefulSet"]), metav1.DeletePropagationBackground)
+	m.apply(detailed["StatefulSet"])
+	m.wantPods()
+}
+
 func TestNoAdviceDeletesPodsOrClaims(t *testing.T) {
 	for name, c := range map[string]struct {
 		kind      string

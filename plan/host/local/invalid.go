@@ -25,8 +25,8 @@ func (h *Host) checkWorkload(obj, old plan.Object) error {
 		errs = apicheck.NewErrors(errs, h.mistakes(old))
 	}
 	// A new workload without containers may be the stub of a test.
-	if old != nil && h.lacksContainers(obj) && !h.lacksContainers(old) {
-		errs = append(errs, field.Required(field.NewPath("spec", "template", "spec", "containers"), ""))
+	if old != nil && h.missingContainers(old) == nil {
+		errs = append(errs, h.missingContainers(obj)...)
 	}
 	if len(errs) == 0 {
 		return nil
@@ -65,9 +65,9 @@ func withOtherFields(errs, more field.ErrorList) field.ErrorList {
 	return errs
 }
 
-// lacksContainers reports whether the store would refuse each pod, as after a file was cut off. The
-// planner of Jobs reports that itself.
-func (h *Host) lacksContainers(workload plan.Object) bool {
+// missingContainers finds a template without containers, as in a file that was cut off. The store
+// would refuse each pod. The planner of Jobs reports that itself.
+func (h *Host) missingContainers(workload plan.Object) field.ErrorList {
 	isChecked := false
 	switch workload.(type) {
 	case *appsv1.ReplicaSet, *appsv1.DaemonSet, *appsv1.StatefulSet:
@@ -75,7 +75,10 @@ func (h *Host) lacksContainers(workload plan.Object) bool {
 	case *appsv1.Deployment:
 		isChecked = h.plansWithoutWrapper(workload) && h.plansWithoutWrapper(&appsv1.ReplicaSet{})
 	}
-	return isChecked && len(workloads.Template(workload).Spec.Containers) == 0
+	if !isChecked || len(workloads.Template(workload).Spec.Containers) > 0 {
+		return nil
+	}
+	return field.ErrorList{field.Required(field.NewPath("spec", "template", "spec", "containers"), "")}
 }
 
 // plansWithoutWrapper reports whether only a built-in planner plans the kind of an object. A wrapper
