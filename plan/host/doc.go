@@ -82,8 +82,8 @@
 //
 // Valid objects. Refuse an invalid object. Otherwise its planner returns an error and replaces no
 // lost pod, or an update replaces a working pod with one that cannot start. That example refuses
-// the common mistakes, and asks the built-in planners. It accepts the omissions that package
-// [github.com/kubeplan/kubeplan/plan/sim/apiserver] lists. It also accepts a mistake that is already
+// the common mistakes, and asks the built-in planners. It accepts many omissions: see package
+// [github.com/kubeplan/kubeplan/plan/sim/apiserver]. It also accepts a mistake that is already
 // stored, so report the errors of Reconcile.
 //
 // A fresh start. A new object may be a copy from "kubectl get" or from a backup:

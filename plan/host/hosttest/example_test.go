@@ -49,8 +49,8 @@ func admitUpdate(stored, sent plan.Object) (plan.Object, error) {
 	return obj, nil
 }
 
-// checkWorkload refuses a workload that would get no pods. If a wrapper of yours corrects such
-// mistakes, leave its kind out of local.New.
+// checkWorkload refuses a workload that would get no pods, or over 150,000. If a wrapper of yours
+// corrects such mistakes, leave its kind out of local.New.
 func checkWorkload(store apiserver.Server, sent plan.Object) error {
 	if _, isWorkload := workloads.Find(plan.KindOf(sent).Kind); !isWorkload {
 		return nil
