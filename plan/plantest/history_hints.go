@@ -11,7 +11,8 @@ import (
 
 var errClockKeepsRunning = guarantee("Converges", errors.New(
 	"the cluster does not come to rest: it reaches the goal, but the plans keep setting Wake, so the clock keeps running.\n"+
-		"If your code wakes regularly on purpose, for example at a time of day, set Calendar in the Subject before you wrap it"))
+		"If your code wakes regularly on purpose, for example at a time of day, set Calendar in the Subject before you wrap it.\n"+
+		"But first read the last steps, which show what repeats. If each Wake starts a rollout, keep the time out of the pod template"))
 
 const adviceOnPolicy = "The test has drawn the policy %s. A replay without that policy passes.\n" +
 	"If your Goal does not hold for such a policy, skip your own check for it. " +

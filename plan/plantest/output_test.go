@@ -111,7 +111,7 @@ var failing = map[string]struct {
 	},
 	"a history that needs Calendar": {
 		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, afterAnnotation(wakesHourly)) },
-		want: []string{annotates, `\d+ more steps`, `=> .* the clock keeps running.\s+If .* set Calendar`},
+		want: []string{annotates, `\d+ more steps`, `=> .* the clock keeps running.\s+If .* set Calendar`, "what repeats"},
 	},
 	"a history with a drawn policy": {
 		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, withUnexpectedPolicy()) },
