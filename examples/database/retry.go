@@ -9,16 +9,19 @@ import (
 )
 
 const (
-	saveDeadline = 10 * time.Minute // choose more than a failover takes, or three of your largest saves
-	saveTimeout  = time.Minute      // of the first attempt, since a lost connection may never answer
+	// Choose at least three times your longest failover, or four times your largest save. The timeout
+	// doubles, so an attempt that hangs can last as long as all earlier ones.
+	saveDeadline = 10 * time.Minute
+	saveTimeout  = time.Minute // of the first attempt, since a lost connection may never answer
 	savePause    = time.Second
 )
 
 // errNotSaved tells a failed save from a failed wipe in the error of Reclaim.
 var errNotSaved = errors.New("the store is not saved")
 
-// saveWithRetries repeats a failed save, so that a restart of the database does not end the host and
-// its pods. It gives up after ErrOutdated, at the deadline, or when ctx is done. Then end the program.
+// saveWithRetries repeats a failed save, so that a restart of the database does not end the host
+// and its pods. It gives up after ErrOutdated, at the deadline, or when ctx is done. Then end the
+// program.
 //
 // The host does nothing else meanwhile. So serve requests without the lock that you hold for a save,
 // and cancel ctx some seconds after your program is told to stop.
