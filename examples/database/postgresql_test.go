@@ -59,3 +59,28 @@ func TestLifetimeEndsAReadOnlyConnection(t *testing.T) {
 	defer cancel()
 	check(t, h.step(ctx))
 }
+
+func TestTimeoutEndsTheLockOfALostConnection(t *testing.T) {
+	if *postgreSQL == "" {
+		t.Skip("it needs -postgresql")
+	}
+	db := newDB(t)
+	h := start(t, db)
+	lost, err := db.Begin()
+	check(t, err)
+	defer lost.Rollback()
+	stepWithin := func(limit time.Duration) error {
+		ctx, cancel := context.WithTimeout(t.Context(), limit)
+		defer cancel()
+		return h.step(ctx)
+	}
+
+	_, err = lost.Exec(`UPDATE kubeplan_store SET id = 1`)
+	check(t, err)
+	if stepWithin(time.Second) == nil {
+		t.Error("the host has saved in spite of the lock")
+	}
+	_, err = lost.Exec(`SET idle_in_transaction_session_timeout = '1s'`)
+	check(t, err)
+	check(t, stepWithin(time.Minute))
+}

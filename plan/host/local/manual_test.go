@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// These tests follow instructions of the manual, with Delete in each policy. Each also leaves out
-// the safe step, to show that the data depends on it.
+// These tests follow instructions of the manual. Those about disks have Delete in each policy. They
+// also leave out the safe step, to show that the data depends on it.
 
 // administered is a machine with a database of three pods, and one disk for each.
 type administered struct {
@@ -116,4 +116,46 @@ func TestOrphanAStatefulSet(t *testing.T) {
 	}
 	recreate(3).wantData("db")
 	recreate(1).wantWiped("disk-1", "disk-2")
+}
+
+func (m *machine) wantNoPods() {
+	m.t.Helper()
+	if pods := m.podsInAMinute(); pods > 0 {
+		m.t.Errorf("%d pods exist, want none", pods)
+	}
+}
+
+// See "The local host" in docs/guarantees-reference.md.
+func TestDeleteAJobWhosePodsAreRefused(t *testing.T) {
+	m := newMachine(t)
+	m.apply(edited("CronJob", "image: app", `image: "app "`))
+	m.wantNoPods()
+	m.apply(detailed["CronJob"])
+	m.wantNoPods()
+	m.remove(m.Store.List("Job", "")[0], metav1.DeletePropagationBackground)
+	m.wantPods()
+}
+
+// See "The local host" in docs/guarantees-reference.md.
+func TestLowerThePartitionAfterARefusedTemplate(t *testing.T) {
+	m := newMachine(t)
+	m.apply(edited("StatefulSet", "partition: 0", "partition: 1", "image: app", `image: "app "`))
+	m.wantNoPods()
+	m.apply(edited("StatefulSet", "partition: 0", "partition: 1"))
+	m.wantNoPods()
+	m.apply(detailed["StatefulSet"])
+	m.wantPods()
+}
+
+// See "The local host" in docs/upgrading.md.
+func TestRemoveAllPodsOfADaemonSet(t *testing.T) {
+	m := newMachineWithNode(t)
+	m.apply(detailed["DaemonSet"])
+	m.run()
+	m.refusal(withAffinity("DaemonSet", "{matchExpressions: [{key: disk, operator: In, values: []}]}"))
+	m.run()
+	m.wantPods()
+	m.apply(withAffinity("DaemonSet", "{matchExpressions: [{key: parked, operator: Exists}]}"))
+	m.run()
+	m.wantNoPods()
 }
