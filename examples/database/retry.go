@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// Choose at least three times your longest failover, or four times your largest save. The timeout
-	// doubles, so an attempt that hangs can last as long as all earlier ones.
+	// The deadline must be at least three times as long as a failover, and four times as long as
+	// your slowest save. The timeout doubles, so one attempt can last as long as all earlier ones.
 	saveDeadline = 10 * time.Minute
 	saveTimeout  = time.Minute // of the first attempt, since a lost connection may never answer
 	savePause    = time.Second
@@ -23,8 +23,8 @@ var errNotSaved = errors.New("the store is not saved")
 // and its pods. It gives up after ErrOutdated, at the deadline, or when ctx is done. Then end the
 // program.
 //
-// The host does nothing else meanwhile. So serve requests without the lock that you hold for a save,
-// and cancel ctx some seconds after your program is told to stop.
+// The host does nothing else meanwhile. So serve requests without the lock that you hold for a
+// save. Cancel ctx some seconds after your program is told to stop.
 func saveWithRetries(ctx context.Context, database *Database, log io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, saveDeadline)
 	defer cancel()

@@ -18,8 +18,8 @@
 // # The duties of a store
 //
 // To keep the objects in a database, prefer the local host with one row for each object, as in the
-// [database example]. It leaves you none of these duties, except to check a kind with a wrapper: see
-// [github.com/kubeplan/kubeplan/plan/host/local.Host.Apply].
+// [database example]. That host does all these duties. But if a kind has a wrapper, you have to
+// check its manifests: see [github.com/kubeplan/kubeplan/plan/host/local.Host.Apply].
 //
 // If other programs write the objects, too, implement [Server] and [View] on your store. Carry out
 // each action as the comment of its type says, and keep these rules of the Kubernetes API server.

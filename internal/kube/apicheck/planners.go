@@ -76,8 +76,8 @@ var anyStored = metav1.ObjectMeta{Name: "a", UID: "a"}
 // RejectedInJobs returns the fields of a CronJob for which the planner would reject its Jobs.
 func RejectedInJobs(cj *batchv1.CronJob) field.ErrorList {
 	spec := cj.Spec.JobTemplate.Spec
-	// The rules of the CronJob cover the selector, and the syntax of labels and annotations. One short
-	// label takes their place, since it is quicker to validate than the generated labels.
+	// The rules of the CronJob already check the selector, and the syntax of the metadata. So this
+	// Job gets one short label, which is quicker to validate than the generated labels.
 	label := map[string]string{"a": ""}
 	spec.Template.ObjectMeta = metav1.ObjectMeta{Labels: label}
 	spec.Selector, spec.ManualSelector = &metav1.LabelSelector{MatchLabels: label}, new(true)
@@ -89,7 +89,7 @@ func RejectedInJobs(cj *batchv1.CronJob) field.ErrorList {
 }
 
 // rejectedInCronJob returns what the planners reject in a CronJob and in its Jobs. For the other
-// kinds, the first plan says that. The Job of a CronJob may not be planned for a month.
+// kinds, the caller of [Refusal] stores the workload, and then calls [Rejected].
 func rejectedInCronJob(cj *batchv1.CronJob) field.ErrorList {
 	errs := Rejected(&batchv1.CronJob{ObjectMeta: anyStored, Spec: cj.Spec})
 	errs = slices.DeleteFunc(errs, func(err *field.Error) bool {

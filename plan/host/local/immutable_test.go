@@ -78,7 +78,7 @@ func TestNoAdviceDeletesPodsOrClaims(t *testing.T) {
 			m := newMachine(t)
 			m.apply(detailed[c.kind])
 			m.wantPods()
-			// The workload has run with this mistake, as under a wrapper that the program no longer has.
+			// This happens if a program removes the wrapper that has corrected the mistake.
 			invalid := m.read(edited(c.kind, c.mistake...))
 			invalid.SetUID(m.Store.List(c.kind, "")[0].GetUID())
 			m.must(nil, m.Store.Load(invalid))

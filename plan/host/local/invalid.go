@@ -81,9 +81,9 @@ func (h *Host) missingContainers(workload plan.Object) field.ErrorList {
 	return field.ErrorList{field.Required(field.NewPath("spec", "template", "spec", "containers"), "")}
 }
 
-// plansWithoutWrapper reports whether only a built-in planner plans the kind of an object. A wrapper
-// may correct a mistake, and Apply cannot ask it: it may take a lock, or read an object that is
-// applied later.
+// plansWithoutWrapper reports whether only a built-in planner plans the kind of an object. A
+// wrapper may correct a mistake. Apply cannot call the wrapper to find out, because the wrapper may
+// take a lock, or read an object that is applied later.
 func (h *Host) plansWithoutWrapper(obj plan.Object) bool {
 	ref := plan.RefTo(obj)
 	isItsWrapper := func(kind workloads.Kind) bool {

@@ -184,7 +184,7 @@ func TestApplyRefusesWhatGetsNoPods(t *testing.T) {
 			m.wantPods()
 			m.refusal(c.manifest) // as an edit
 
-			// The mistake is real. A store that has it accepts the manifest, also with another edit.
+			// If the mistake is already stored, no pod starts, and the manifest still applies.
 			m = newMachineWithNode(t)
 			m.must(m.Store.Create(m.now, m.read(c.manifest)))
 			if pods := m.podsInAMinute(); pods > 0 {

@@ -117,6 +117,9 @@ func (m *member) runsOn(node string) bool {
 
 // planAlone returns the error of a planner for a workload that has nothing below it.
 func planAlone(kind workloads.Kind, workload plan.Object) error {
-	_, err := kind.Plan(workload, workloads.Observed{Now: workload.GetCreationTimestamp().Time, List: func(string) []plan.Object { return nil }})
+	_, err := kind.Plan(workload, workloads.Observed{
+		Now:  workload.GetCreationTimestamp().Time,
+		List: func(string) []plan.Object { return nil },
+	})
 	return err
 }
