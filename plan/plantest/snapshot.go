@@ -33,8 +33,8 @@ type Snapshot struct {
 	// hostHasLostTrack says that the host of the workload has crashed, or has missed the answer to a
 	// creation. So it may not know all that it has created.
 	hostHasLostTrack bool
-	// stored is the workload as the outermost wrapper has got it. It is nil without a wrapper.
-	stored plan.Object
+	// stored is the cluster as the outermost wrapper has got it. It is nil without a wrapper.
+	stored *Snapshot
 	// hadSubtleEdit says that an edit may have changed more of a template than its first image.
 	hadSubtleEdit bool
 
