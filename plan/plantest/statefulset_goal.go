@@ -1,8 +1,11 @@
 package plantest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,9 +16,10 @@ import (
 // statefulSetGoal: each ordinal in range has an available pod, made from the template of the spec
 // unless it is below the partition or the strategy is OnDelete. No other pod exists, and the status
 // says so. The retention policy holds for all claims, also for those without a pod. A held pod may
-// keep the StatefulSet from this goal.
+// keep the StatefulSet from this goal. A blocked scale-down may keep surplus pods and old pods.
 func statefulSetGoal(s Snapshot) error {
 	count := countStatefulSetPods(s)
+	isBlocked := count.isScaleDownBlocked() && count.asStored().isScaleDownBlocked()
 	switch {
 	case count.sts.DeletionTimestamp != nil:
 		return errors.New("the StatefulSet is being deleted")
@@ -26,10 +30,12 @@ func statefulSetGoal(s Snapshot) error {
 		return count.compareStatus(count.sts.Status)
 	case count.available < count.end-count.start:
 		return fmt.Errorf("%d of %d pods are available", count.available, count.end-count.start)
-	case len(count.pods) > count.end-count.start:
+	case len(count.pods) > count.end-count.start && !isBlocked:
 		return fmt.Errorf("the number of pods is %d, and spec.replicas is %d", len(count.pods), count.end-count.start)
 	case count.sts.Status.ObservedGeneration != count.sts.Generation:
 		return errors.New("the status is of an earlier generation")
+	case isBlocked: // an update waits for the scale-down
+		return cmp.Or(count.checkRetention(), count.compareStatus(count.sts.Status))
 	}
 	isComplete := count.partition == count.start
 	for ordinal := count.partition; ordinal < count.end; ordinal++ {
@@ -41,10 +47,8 @@ func statefulSetGoal(s Snapshot) error {
 			isComplete = false
 		}
 	}
-	for _, claim := range All[*corev1.PersistentVolumeClaim](s) {
-		if count.losesClaim(claim) {
-			return fmt.Errorf("claim %s is deleted with the StatefulSet, and whenDeleted is Retain", claim.Name)
-		}
+	if err := count.checkRetention(); err != nil {
+		return err
 	}
 	if revision := count.sts.Status; isComplete && revision.CurrentRevision != revision.UpdateRevision {
 		return errors.New("the status says that an update is under way")
@@ -55,4 +59,48 @@ func statefulSetGoal(s Snapshot) error {
 func updatesByItself(workload plan.Object) bool {
 	sts, isStatefulSet := workload.(*appsv1.StatefulSet)
 	return isStatefulSet && sts.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType
+}
+
+func (c statefulSetPods) checkRetention() error {
+	for _, claim := range All[*corev1.PersistentVolumeClaim](c.Snapshot) {
+		if c.losesClaim(claim) {
+			return fmt.Errorf("claim %s is deleted with the StatefulSet, and whenDeleted is Retain", claim.Name)
+		}
+	}
+	return nil
+}
+
+// isScaleDownBlocked reports whether the highest surplus pod and another one have finished. As in
+// Kubernetes, OrderedReady then waits until a user deletes a pod.
+func (c statefulSetPods) isScaleDownBlocked() bool {
+	if !c.isOrdered() || c.policy.ReplaceBrokenPods {
+		return false
+	}
+	surplus := slices.DeleteFunc(slices.Collect(maps.Keys(c.pods)), c.inRange)
+	finished := 0
+	for _, ordinal := range surplus {
+		if c.pods[ordinal].DeletionTimestamp != nil {
+			return false // the scale-down has not come to rest
+		}
+		if isFinished(c.pods[ordinal]) {
+			finished++
+		}
+	}
+	// Recreate deletes old pods in any order.
+	return finished >= 2 && isFinished(c.pods[slices.Max(surplus)]) && !c.isRecreating()
+}
+
+// asStored undoes the changes by which a wrapper could block a scale-down: those of the pods, the
+// policy, podManagementPolicy and the strategy. It keeps the replicas and the template, since a
+// correct wrapper may ask for the scale-down itself, or add a sidecar.
+func (c statefulSetPods) asStored() statefulSetPods {
+	stored, sts := c.unwrapped(), c.sts.DeepCopy()
+	if original, isStatefulSet := stored.Workload.(*appsv1.StatefulSet); isStatefulSet {
+		sts.Spec.PodManagementPolicy = original.Spec.PodManagementPolicy
+		sts.Spec.UpdateStrategy = original.Spec.UpdateStrategy
+	}
+	at := c.Snapshot
+	at.Workload, at.Server = sts, stored.Server
+	at.Policy = annotatedPolicy("StatefulSet", stored.Policy, stored.Workload)
+	return countStatefulSetPods(at)
 }
