@@ -74,6 +74,12 @@ func withUnexpectedPolicy() plantest.Scope {
 	return plantest.Scope{Subject: subject}
 }
 
+// withBrokenImage misses its goal, and the plan says why.
+func withBrokenImage() plantest.Scope {
+	subject := plantest.Wrap(drawingStart(ordered), showing(changeTemplate))
+	return plantest.Scope{Subject: subject, Defects: map[string]plantest.Defect{"web:1": plantest.NeverReady}}
+}
+
 func panics(workloads.Observed, *workloads.Result) { panic(errors.New("a bug")) }
 
 func withOneEdit(scope plantest.Scope) plantest.Scope {
@@ -87,6 +93,7 @@ const (
 	showsStart    = `from Subject.Start\s+ReplicaSet web: .*replicas=2`
 	annotates     = `\d\. edit: kubectl annotate rs web bug=on`
 	showsPanic    = `panic: a bug\s+at .*output_test.go:\d+`
+	showsWait     = `=> .*the goal is not reached: .*\s+The plan says what it waits for:\s+wait: pod web-0 `
 )
 
 // failing are tests that fail on purpose, each in a process of its own.
@@ -116,6 +123,14 @@ var failing = map[string]struct {
 	"a history with a drawn policy": {
 		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, withUnexpectedPolicy()) },
 		want: []string{`=> .*\s+The test has drawn the policy {"burst":1}`, `at.Policy.\(replicaset.Policy\)`},
+	},
+	"a history that waits": {
+		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, withBrokenImage()) },
+		want: []string{showsWait, repeatsRandom},
+	},
+	"a state that waits": {
+		run:  func(t *testing.T) { plantest.CheckStates(t, withBrokenImage(), 1000) },
+		want: []string{showsWait, repeatsSearch},
 	},
 	"a cycle": {
 		run:  func(t *testing.T) { plantest.CheckStates(t, withOneEdit(afterAnnotation(neverRests)), 1000) },
@@ -229,4 +244,19 @@ func TestFuzzFailure(t *testing.T) {
 	}
 	name := string(saved[1])
 	checkFailure(t, run("-test.run="+name, shrinkToTheEnd), `7\. edit: kubectl scale .*\s+=> `+showsPanic, `specify -run="`+name)
+}
+
+// FuzzBrokenImage fails on purpose.
+func FuzzBrokenImage(f *testing.F) {
+	if os.Getenv("PLANTEST_FAIL") == "" {
+		f.Skip("only TestFuzzShowsWaits runs this")
+	}
+	plantest.Fuzz(f, withBrokenImage())
+}
+
+func TestFuzzShowsWaits(t *testing.T) {
+	t.Parallel()
+	child := exec.Command(os.Args[0], "-test.run=^FuzzBrokenImage$", "-test.failfast", shrinkToTheEnd)
+	child.Env = append(os.Environ(), "PLANTEST_FAIL=fuzz")
+	checkFailure(t, child, showsWait)
 }
