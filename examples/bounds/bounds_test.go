@@ -3,6 +3,9 @@
 package bounds
 
 import (
+	"fmt"
+	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -21,17 +24,23 @@ import (
 func TestBounds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		replicas := rapid.IntRange(1, 8).Draw(t, "replicas")
-		maxSurge := rapid.IntRange(0, 3).Draw(t, "maxSurge")
-		maxUnavailable := rapid.IntRange(max(0, 1-maxSurge), 3).Draw(t, "maxUnavailable") // not both 0
+		surge, maxSurge := drawLimit(t, "maxSurge", replicas, math.Ceil)
+		unavailable, maxUnavailable := drawLimit(t, "maxUnavailable", replicas, math.Floor)
+		if surge.String() == "0" && unavailable.String() == "0" {
+			t.Skip("the spec is invalid") // rapid draws another case
+		}
+		if maxSurge == 0 && maxUnavailable == 0 {
+			maxUnavailable = 1 // a percentage has rounded to 0, and no pod could be replaced
+		}
 
 		planner := workloads.Deployment(rollout.Policy{}) // or yourWrapper(workloads.Deployment(...))
 		h := local.New(planner, workloads.ReplicaSet(replicaset.Policy{}))
 		now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 		status := func() workloads.RolloutStatus { return workloads.Status(h.Store.List("Deployment", "")[0]) }
 
-		// release sets the image. Then one pod becomes ready each minute, in any order.
+		// release sets the image. Then one pod advances each minute, in any order.
 		release := func(image string, steps int, check func(ready, starting []*corev1.Pod)) {
-			if err := h.Apply(now, deployment(image, replicas, maxSurge, maxUnavailable)); err != nil {
+			if err := h.Apply(now, deployment(image, replicas, surge, unavailable)); err != nil {
 				t.Fatal(err)
 			}
 			for step := range steps {
@@ -40,7 +49,7 @@ func TestBounds(t *testing.T) {
 				ready, starting := pods(h)
 				check(ready, starting)
 				if len(starting) > 0 {
-					makeReady(t, h, starting[rapid.IntRange(0, len(starting)-1).Draw(t, "pod")], now)
+					advance(t, h, starting[rapid.IntRange(0, len(starting)-1).Draw(t, "pod")], now)
 				} else if step >= 30 && status().Done { // also watch a quick rollout for half an hour
 					return
 				}
@@ -58,7 +67,7 @@ func TestBounds(t *testing.T) {
 		const day = 24 * 60 // minReadySeconds, a pause or many replicas can take hours
 
 		release("web:1", day, func(_, _ []*corev1.Pod) {}) // the first rollout begins without pods
-		release("web:2", rapid.IntRange(0, replicas).Draw(t, "steps until the next release"), bounds)
+		release("web:2", rapid.IntRange(0, 2*replicas).Draw(t, "steps until the next release"), bounds)
 		release("web:3", day, bounds)
 		if !status().Done {
 			t.Fatalf("the rollout is not complete after a day: %+v", status())
@@ -66,12 +75,23 @@ func TestBounds(t *testing.T) {
 	})
 }
 
-func deployment(image string, replicas, maxSurge, maxUnavailable int) *appsv1.Deployment {
+// drawLimit returns a number or a percentage for the spec, and how many pods that is.
+func drawLimit(t *rapid.T, name string, replicas int, round func(float64) float64) (intstr.IntOrString, int) {
+	if rapid.Bool().Draw(t, name+" is a percentage") {
+		percent := rapid.SampledFrom([]int{10, 25, 33, 50, 75, 100}).Draw(t, name)
+		count := round(float64(replicas*percent) / 100)
+		return intstr.FromString(fmt.Sprint(percent, "%")), int(count)
+	}
+	count := rapid.IntRange(0, 3).Draw(t, name)
+	return intstr.FromInt(count), count
+}
+
+func deployment(image string, replicas int, maxSurge, maxUnavailable intstr.IntOrString) *appsv1.Deployment {
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"}}
 	d.Spec.Replicas = new(int32(replicas))
 	d.Spec.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{
-		MaxSurge:       new(intstr.FromInt(maxSurge)),
-		MaxUnavailable: new(intstr.FromInt(maxUnavailable)),
+		MaxSurge:       &maxSurge,
+		MaxUnavailable: &maxUnavailable,
 	}
 	d.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}
 	d.Spec.Template.Labels = d.Spec.Selector.MatchLabels
@@ -81,8 +101,9 @@ func deployment(image string, replicas, maxSurge, maxUnavailable int) *appsv1.De
 
 // pods lists all pods. None is terminating, since a pod without a node is deleted at once.
 func pods(h *local.Host) (ready, starting []*corev1.Pod) {
+	isReady := func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == "True" }
 	for _, obj := range h.Store.List("Pod", "") {
-		if pod := obj.(*corev1.Pod); pod.Status.Phase == corev1.PodRunning {
+		if pod := obj.(*corev1.Pod); slices.ContainsFunc(pod.Status.Conditions, isReady) {
 			ready = append(ready, pod)
 		} else {
 			starting = append(starting, pod)
@@ -91,8 +112,12 @@ func pods(h *local.Host) (ready, starting []*corev1.Pod) {
 	return ready, starting
 }
 
-func makeReady(t *rapid.T, h *local.Host, pod *corev1.Pod, now time.Time) {
-	ready := corev1.PodCondition{Type: corev1.PodReady, Status: "True", LastTransitionTime: metav1.NewTime(now)}
+// advance acts as the kubelet. A pending pod begins to run, and a running pod becomes ready.
+func advance(t *rapid.T, h *local.Host, pod *corev1.Pod, now time.Time) {
+	ready := corev1.PodCondition{Type: corev1.PodReady, Status: "False", LastTransitionTime: metav1.NewTime(now)}
+	if pod.Status.Phase == corev1.PodRunning {
+		ready.Status = "True"
+	}
 	pod = pod.DeepCopy()
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{ready}}
 	if _, err := h.Store.UpdateStatus(pod); err != nil {

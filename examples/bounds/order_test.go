@@ -22,7 +22,7 @@ import (
 
 func TestOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		replicas := rapid.IntRange(2, 8).Draw(t, "replicas")
+		replicas := rapid.IntRange(2, 12).Draw(t, "replicas") // by name, db-10 comes before db-2
 		partition := rapid.IntRange(0, replicas).Draw(t, "partition")
 		remaining := rapid.IntRange(0, replicas-1).Draw(t, "replicas after the scale-down")
 
@@ -30,7 +30,7 @@ func TestOrder(t *testing.T) {
 		h := local.New(planner)
 		now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
-		// apply stores the StatefulSet. Then one pod starts or stops each minute, in any order,
+		// apply stores the StatefulSet. Then one pod advances each minute, in any order,
 		// until the pods have the wanted states. check gets the state of each pod, by ordinal.
 		apply := func(set *appsv1.StatefulSet, want []string, check func(pods []string)) {
 			if err := h.Apply(now, set); err != nil {
@@ -109,6 +109,7 @@ func statefulSet(version string, replicas, partition int) *appsv1.StatefulSet {
 
 // podStates returns the state of each ordinal, and the pods that are starting or terminating.
 func podStates(h *local.Host, replicas int) (states []string, changing []*corev1.Pod) {
+	isReady := func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == "True" }
 	for i := range replicas {
 		obj, _ := h.Store.Get(plan.Ref{Kind: "Pod", Namespace: "default", Name: fmt.Sprint("db-", i)})
 		switch pod, exists := obj.(*corev1.Pod); {
@@ -117,7 +118,7 @@ func podStates(h *local.Host, replicas int) (states []string, changing []*corev1
 		case pod.DeletionTimestamp != nil:
 			states = append(states, "terminating")
 			changing = append(changing, pod)
-		case pod.Status.Phase != corev1.PodRunning:
+		case !slices.ContainsFunc(pod.Status.Conditions, isReady):
 			states = append(states, "starting")
 			changing = append(changing, pod)
 		default:
@@ -127,20 +128,22 @@ func podStates(h *local.Host, replicas int) (states []string, changing []*corev1
 	return states, changing
 }
 
-// startOrStop acts as the kubelet. It removes a terminating pod, and makes any other pod ready.
+// startOrStop acts as the kubelet. It removes a terminating pod. A pending pod begins to run, and a
+// running pod becomes ready.
 func startOrStop(t *rapid.T, h *local.Host, pod *corev1.Pod, now time.Time) {
-	var err error
 	if pod.DeletionTimestamp != nil {
-		_, err = h.Store.Delete(now, plan.RefTo(pod), *metav1.NewDeleteOptions(0))
-	} else {
-		pod = pod.DeepCopy()
-		pod.Status.Phase = corev1.PodRunning
-		pod.Status.Conditions = []corev1.PodCondition{
-			{Type: corev1.PodReady, Status: "True", LastTransitionTime: metav1.NewTime(now)},
+		if _, err := h.Store.Delete(now, plan.RefTo(pod), *metav1.NewDeleteOptions(0)); err != nil {
+			t.Fatal(err)
 		}
-		_, err = h.Store.UpdateStatus(pod)
+		return
 	}
-	if err != nil {
+	ready := corev1.PodCondition{Type: corev1.PodReady, Status: "False", LastTransitionTime: metav1.NewTime(now)}
+	if pod.Status.Phase == corev1.PodRunning {
+		ready.Status = "True"
+	}
+	pod = pod.DeepCopy()
+	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{ready}}
+	if _, err := h.Store.UpdateStatus(pod); err != nil {
 		t.Fatal(err)
 	}
 }
