@@ -127,8 +127,9 @@ func readRows(ctx context.Context, tx *sql.Tx) ([]json.RawMessage, error) {
 	return items, rows.Err()
 }
 
-// Save writes the objects that have changed, in one transaction. After an error, start no pod and
-// wipe no disk until a later Save succeeds. After ErrOutdated, none will: end the program.
+// Save writes the objects that have changed, in one transaction. After an error, neither start nor
+// stop a pod, and wipe no disk, until a later Save succeeds. After ErrOutdated, none will: end the
+// program.
 func (d *Database) Save(ctx context.Context) error {
 	objects := d.objects()
 	tx, err := d.db.BeginTx(ctx, nil)
