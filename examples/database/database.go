@@ -19,8 +19,12 @@ const createTables = `
 CREATE TABLE IF NOT EXISTS kubeplan_objects (uid TEXT PRIMARY KEY, name TEXT NOT NULL, object TEXT NOT NULL, checksum TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT NOT NULL, objects INTEGER NOT NULL, token TEXT NOT NULL)`
 
-// ErrOutdated means that the database no longer has what this host has loaded or saved.
-var ErrOutdated = errors.New("another host has saved, or the database has returned to an older save: restart, with one host")
+// ErrOutdated means that the database no longer has what this host has loaded or saved. A restart
+// accepts whatever the database has, so first do what the error says. A Job can then run again.
+var ErrOutdated = errors.New("another host has saved, or the database has returned to an older save, as after a failover. " +
+	"A restart can then wipe a disk again, or give it to the wrong pod. So first edit the manifest of each volume: " +
+	"set persistentVolumeReclaimPolicy to Retain, and let claimRef name the claim whose data the disk has now. " +
+	"Then start only one host, and let it apply these manifests before it calls Settle or Reclaim")
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may
 // read the rows, which include Secrets. Only one program may run a host on them: the database is no

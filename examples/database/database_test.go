@@ -155,7 +155,7 @@ func TestOutdatedHostChangesNothing(t *testing.T) {
 					t.Error(err)
 				}
 			}
-			saveAndCompare(t, start(t, db)) // as the error advises
+			saveAndCompare(t, start(t, db)) // a new host can save
 		})
 	}
 }

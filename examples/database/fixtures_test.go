@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -114,6 +116,23 @@ func dbYAML(t testing.TB, edits ...string) []plan.Object {
 	data, err := files.ReadFile("db.yaml")
 	check(t, err)
 	return read(t, strings.NewReplacer(edits...).Replace(string(data)))
+}
+
+// reclaimPolicy returns the edit of db.yaml that gives each volume this policy.
+func reclaimPolicy(policy string) []string {
+	return []string{"claimRef:", "persistentVolumeReclaimPolicy: " + policy + "\n  claimRef:"}
+}
+
+// advised returns the text of the package comment that matches a pattern.
+func advised(t testing.TB, pattern string) string {
+	t.Helper()
+	source, err := os.ReadFile("main.go")
+	check(t, err)
+	found := regexp.MustCompile(pattern).Find(source)
+	if found == nil {
+		t.Fatalf("main.go has nothing that matches %q", pattern)
+	}
+	return string(found)
 }
 
 func read(t testing.TB, yaml string) []plan.Object {

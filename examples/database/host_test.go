@@ -53,7 +53,7 @@ func TestRestartAfterEachStep(t *testing.T) {
 
 // startBeforeWipe returns a host that has deleted the claim of disk-2, and has not saved that yet.
 func startBeforeWipe(t *testing.T, db *sql.DB) *host {
-	wipesDisks := []string{"claimRef:", "persistentVolumeReclaimPolicy: Delete\n  claimRef:"}
+	wipesDisks := reclaimPolicy("Delete")
 	h := startWithPods(t, db, wipesDisks...)
 	apply(t, h, dbYAML(t, append(wipesDisks, "replicas: 3", "replicas: 2")...)...)
 	check(t, h.stepUntilIdle(t.Context()))

@@ -8,16 +8,53 @@
 // For your own host, copy database.go and retry.go. host.go shows when to save, and
 // examples/processes shows how to run real pods. For SQLite, open the file as sqlite.go does.
 //
-// For PostgreSQL, import github.com/jackc/pgx/v5/stdlib, and pass the result of
-// sql.Open("pgx", address) to [Load]. Set these limits, or one connection can fail all saves:
+// # PostgreSQL
 //
-//   - Call db.SetConnMaxLifetime(time.Minute). A connection from a read-only period of the database
-//     stays read-only.
-//   - Add idle_in_transaction_session_timeout=30s to the address. After a network failure, the
-//     server can keep the lock of a lost connection.
+// Import github.com/jackc/pgx/v5/stdlib, and pass the result of sql.Open("pgx", address) to [Load].
+// Without the following settings, one server or one connection can fail all saves.
 //
-// The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and a
-// role in that database instead.
+// Name one or more servers in the address. Its settings skip a server that hangs or is a replica:
+//
+//	postgres://NAME@HOST1:5432,HOST2:5432/DATABASE?connect_timeout=5&target_session_attrs=read-write
+//
+// Call db.SetConnMaxLifetime(time.Minute). A connection from a read-only period of the database
+// stays read-only.
+//
+// After a network failure, the server can keep the lock of a lost connection. So run this statement
+// once, before the host connects. PgBouncer would refuse the same setting in the address.
+//
+//	ALTER ROLE NAME SET idle_in_transaction_session_timeout = '30s'
+//
+// Behind PgBouncer, add &default_query_exec_mode=exec to the address, since prepared statements can
+// fail with pool_mode = transaction. PgBouncer has its own connections, so also set
+// server_lifetime = 60 in its configuration.
+//
+// # Failovers
+//
+// A replica that lags is an old backup. After a failover to it, a running host ends with
+// [ErrOutdated], which says what to do before a restart. A host that starts later gets no error,
+// but needs the same steps. A Job can run again.
+//
+// A supervisor restarts a host without these steps. So fail over only to a synchronous replica, or
+// always have the reclaim policy Retain and a claimRef in the manifest of each volume. A failover
+// can still end the host, even with a synchronous replica.
+//
+// # Start anew
+//
+// To change an immutable field, such as the size in a claim template, start with an empty store. Do
+// that only if the manifest of each volume names its claim, as in db.yaml. Otherwise any claim may
+// get any disk. Stop the host and its pods, and drop both tables:
+//
+//	DROP TABLE kubeplan_objects; DROP TABLE kubeplan_store
+//
+// Then start the host with the corrected manifests, and with a role that may create tables. The
+// disks keep their data, also with the reclaim policy Delete. Objects without a manifest are lost,
+// and finished Jobs run again.
+//
+// # Tests
+//
+// The tests use SQLite. With "go test . -postgresql ADDRESS", they create and drop schemas and
+// roles in that database instead.
 package main
 
 import (

@@ -1,0 +1,102 @@
+package main
+
+import (
+	"database/sql"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// failOverBehindAWipe wipes disk-2, and lets a new pod use it. Then it returns the tables to the
+// save before that wipe, as a failover to a lagging replica does.
+func failOverBehindAWipe(t *testing.T) *sql.DB {
+	db := newDB(t)
+	h := startBeforeWipe(t, db)
+	saveAndCompare(t, h)
+	execute(t, db, `CREATE TABLE old_objects AS SELECT * FROM kubeplan_objects;
+		CREATE TABLE old_store AS SELECT * FROM kubeplan_store`)
+
+	apply(t, h, dbYAML(t, reclaimPolicy("Delete")...)...)
+	check(t, h.stepUntilIdle(t.Context()))
+	if !strings.HasPrefix(h.output(), wipesDisk2) || !strings.HasSuffix(h.output(), startsOnDisk2) {
+		t.Fatalf("the disk has got no new data:\n%s", h.output())
+	}
+
+	execute(t, db, `DELETE FROM kubeplan_objects; INSERT INTO kubeplan_objects SELECT * FROM old_objects;
+		DELETE FROM kubeplan_store; INSERT INTO kubeplan_store SELECT * FROM old_store`)
+	if err := h.step(t.Context()); !errors.Is(err, ErrOutdated) || !strings.Contains(err.Error(), "Retain") {
+		t.Fatalf("got %v, want ErrOutdated with its advice", err)
+	}
+	return db
+}
+
+const (
+	wipesDisk2    = "  disk-2 is wiped\n"
+	startsOnDisk2 = "  db-2 starts with \"db:1\" on disk-2\n"
+)
+
+func TestPlainRestartRepeatsAWipe(t *testing.T) {
+	h := start(t, failOverBehindAWipe(t))
+	apply(t, h, dbYAML(t, reclaimPolicy("Delete")...)...)
+	check(t, h.stepUntilIdle(t.Context()))
+	if !strings.Contains(h.output(), wipesDisk2) {
+		t.Errorf("the wipe is not repeated, so the advice is needless:\n%s", h.output())
+	}
+}
+
+func TestAdviceOfErrOutdatedKeepsTheData(t *testing.T) {
+	db := failOverBehindAWipe(t)
+	manifests := dbYAML(t, reclaimPolicy("Retain")...) // each volume already names its claim
+	h := start(t, db)
+	apply(t, h, manifests...)
+	check(t, h.stepUntilIdle(t.Context()))
+	if !strings.Contains(h.output(), "remove spec.claimRef.uid from the volume with Store.Update") {
+		t.Fatalf("the pod does not wait for a handover:\n%s", h.output())
+	}
+
+	stored, err := h.Store.Get(plan.Ref{Kind: "PersistentVolume", Name: "disk-2"})
+	check(t, err)
+	volume := stored.(*corev1.PersistentVolume).DeepCopy()
+	volume.Spec.ClaimRef = &corev1.ObjectReference{Namespace: "default", Name: "data-db-2"}
+	_, err = h.Store.Update(volume)
+	check(t, err)
+	check(t, h.stepUntilIdle(t.Context()))
+
+	apply(t, h, dbYAML(t, reclaimPolicy("Delete")...)...) // the pod runs, so Retain may end
+	check(t, h.stepUntilIdle(t.Context()))
+	if strings.Contains(h.output(), "is wiped") || !strings.HasSuffix(h.output(), startsOnDisk2) {
+		t.Errorf("the pod has not got its data back:\n%s", h.output())
+	}
+}
+
+// The package comment has these steps.
+func TestStartAnewCorrectsAClaimTemplate(t *testing.T) {
+	for _, policy := range []string{"Retain", "Delete"} {
+		t.Run(policy, func(t *testing.T) {
+			db := newDB(t)
+			wrongSize := append(reclaimPolicy(policy), "requests: {storage: 1Gi}", "requests: {storage: 1Mi}")
+			h := startWithPods(t, db, wrongSize...)
+			corrected := dbYAML(t, reclaimPolicy(policy)...)
+			if h.Apply(time.Now(), corrected[len(corrected)-1]) == nil {
+				t.Fatal("the claim template is not immutable")
+			}
+
+			execute(t, db, advised(t, `DROP TABLE .*`))
+			h = start(t, db)
+			apply(t, h, corrected...)
+			check(t, h.stepUntilIdle(t.Context()))
+			const want = `  db-0 starts with "db:1" on disk-0
+  db-1 starts with "db:1" on disk-1
+  db-2 starts with "db:1" on disk-2
+`
+			if h.output() != want {
+				t.Errorf("got\n%swant\n%s", h.output(), want)
+			}
+		})
+	}
+}
