@@ -24,6 +24,8 @@ CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT 
 var ErrOutdated = errors.New("another host has saved, or the database has returned to an older save, as after a failover. " +
 	"A restart can then wipe a disk again, or give it to the wrong pod. So first edit the manifest of each volume: " +
 	"set persistentVolumeReclaimPolicy to Retain, and let claimRef name the claim whose data the disk has now. " +
+	"If a disk may have gone to a claim of another name since that save, also stop all hosts and pods, and drop both tables, " +
+	"which loses the objects that have no manifest. " +
 	"Then start only one host, and let it apply these manifests before it calls Settle or Reclaim")
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may

@@ -17,6 +17,8 @@
 //
 //	postgres://NAME@HOST1:5432,HOST2:5432/DATABASE?connect_timeout=5&target_session_attrs=read-write
 //
+// If a server hangs on an open connection, a save waits for a minute before it tries the next one.
+//
 // Call db.SetConnMaxLifetime(time.Minute). A connection from a read-only period of the database
 // stays read-only.
 //
@@ -35,6 +37,10 @@
 // [ErrOutdated], which says what to do before a restart. A host that starts later gets no error,
 // but needs the same steps. A Job can run again.
 //
+// If a disk may have gone to a claim of another name during the lag, correct the manifests, and
+// start anew as below. The old store would refuse these manifests, and start pods on the wrong
+// disks. Starting anew also helps if a pod waits for the data of an earlier claim.
+//
 // A supervisor restarts a host without these steps. So fail over only to a synchronous replica, or
 // always have the reclaim policy Retain and a claimRef in the manifest of each volume. A failover
 // can still end the host, even with a synchronous replica.
@@ -49,7 +55,7 @@
 //
 // Then start the host with the corrected manifests, and with a role that may create tables. The
 // disks keep their data, also with the reclaim policy Delete. Objects without a manifest are lost,
-// and finished Jobs run again.
+// and finished Jobs run again. A pod waits if its claim asks for more than its volume's capacity.
 //
 // # Tests
 //

@@ -12,26 +12,33 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
+// stopReplica copies the tables. failOver returns them to that copy, which ends the host.
+func stopReplica(t *testing.T, h *host) (failOver func()) {
+	db := h.database.db
+	execute(t, db, `CREATE TABLE old_objects AS SELECT * FROM kubeplan_objects;
+		CREATE TABLE old_store AS SELECT * FROM kubeplan_store`)
+	return func() {
+		execute(t, db, `DELETE FROM kubeplan_objects; INSERT INTO kubeplan_objects SELECT * FROM old_objects;
+			DELETE FROM kubeplan_store; INSERT INTO kubeplan_store SELECT * FROM old_store`)
+		if err := h.step(t.Context()); !errors.Is(err, ErrOutdated) || !strings.Contains(err.Error(), "Retain") {
+			t.Fatalf("got %v, want ErrOutdated with its advice", err)
+		}
+	}
+}
+
 // failOverBehindAWipe wipes disk-2, and lets a new pod use it. Then it returns the tables to the
 // save before that wipe, as a failover to a lagging replica does.
 func failOverBehindAWipe(t *testing.T) *sql.DB {
 	db := newDB(t)
 	h := startBeforeWipe(t, db)
 	saveAndCompare(t, h)
-	execute(t, db, `CREATE TABLE old_objects AS SELECT * FROM kubeplan_objects;
-		CREATE TABLE old_store AS SELECT * FROM kubeplan_store`)
-
+	failOver := stopReplica(t, h)
 	apply(t, h, dbYAML(t, reclaimPolicy("Delete")...)...)
 	check(t, h.stepUntilIdle(t.Context()))
 	if !strings.HasPrefix(h.output(), wipesDisk2) || !strings.HasSuffix(h.output(), startsOnDisk2) {
 		t.Fatalf("the disk has got no new data:\n%s", h.output())
 	}
-
-	execute(t, db, `DELETE FROM kubeplan_objects; INSERT INTO kubeplan_objects SELECT * FROM old_objects;
-		DELETE FROM kubeplan_store; INSERT INTO kubeplan_store SELECT * FROM old_store`)
-	if err := h.step(t.Context()); !errors.Is(err, ErrOutdated) || !strings.Contains(err.Error(), "Retain") {
-		t.Fatalf("got %v, want ErrOutdated with its advice", err)
-	}
+	failOver()
 	return db
 }
 
@@ -71,6 +78,35 @@ func TestAdviceOfErrOutdatedKeepsTheData(t *testing.T) {
 	check(t, h.stepUntilIdle(t.Context()))
 	if strings.Contains(h.output(), "is wiped") || !strings.HasSuffix(h.output(), startsOnDisk2) {
 		t.Errorf("the pod has not got its data back:\n%s", h.output())
+	}
+}
+
+func TestAdviceForDisksThatHaveChangedTheirClaims(t *testing.T) {
+	db := newDB(t)
+	h := startWithPods(t, db, reclaimPolicy("Delete")...)
+	failOver := stopReplica(t, h)
+	apply(t, h, dbYAML(t, append(reclaimPolicy("Delete"), "replicas: 3", "replicas: 1")...)...)
+	remove(t, h, "PersistentVolumeClaim", "data-db-1")
+	remove(t, h, "PersistentVolumeClaim", "data-db-2")
+	check(t, h.stepUntilIdle(t.Context()))
+	swapped := dbYAML(t, append(reclaimPolicy("Retain"), "data-db-1", "data-db-2", "data-db-2", "data-db-1")...)
+	apply(t, h, swapped...)
+	check(t, h.stepUntilIdle(t.Context()))
+	failOver()
+	if start(t, db).Apply(time.Now(), swapped[1]) == nil {
+		t.Error("the old store accepts the new claim of a disk, so the tables could stay")
+	}
+
+	execute(t, db, advised(t, `DROP TABLE .*`))
+	h = start(t, db)
+	apply(t, h, swapped...)
+	check(t, h.stepUntilIdle(t.Context()))
+	const want = `  db-0 starts with "db:1" on disk-0
+  db-1 starts with "db:1" on disk-2
+  db-2 starts with "db:1" on disk-1
+`
+	if h.output() != want {
+		t.Errorf("got\n%swant\n%s", h.output(), want)
 	}
 }
 

@@ -24,7 +24,8 @@ var errNotSaved = errors.New("the store is not saved")
 // program.
 //
 // The host does nothing else meanwhile. So serve requests without the lock that you hold for a
-// save. Cancel ctx some seconds after your program is told to stop.
+// save. Cancel ctx some seconds after your program is told to stop. Otherwise Ctrl-C waits for the
+// database, too.
 func saveWithRetries(ctx context.Context, database *Database, log io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, saveDeadline)
 	defer cancel()
