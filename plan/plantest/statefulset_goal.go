@@ -90,17 +90,16 @@ func (c statefulSetPods) isScaleDownBlocked() bool {
 	return finished >= 2 && isFinished(c.pods[slices.Max(surplus)]) && !c.isRecreating()
 }
 
-// asStored undoes the changes by which a wrapper could block a scale-down: those of the pods, the
-// policy, podManagementPolicy and the strategy. It keeps the replicas and the template, since a
-// correct wrapper may ask for the scale-down itself, or add a sidecar.
+// asStored counts with the stored workload, policy and pods. If they would not block a scale-down,
+// the wrapper has caused the stall.
 func (c statefulSetPods) asStored() statefulSetPods {
-	stored, sts := c.unwrapped(), c.sts.DeepCopy()
-	if original, isStatefulSet := stored.Workload.(*appsv1.StatefulSet); isStatefulSet {
-		sts.Spec.PodManagementPolicy = original.Spec.PodManagementPolicy
-		sts.Spec.UpdateStrategy = original.Spec.UpdateStrategy
-	}
-	at := c.Snapshot
-	at.Workload, at.Server = sts, stored.Server
+	at, stored := c.Snapshot, c.unwrapped()
+	at.Server = stored.Server
 	at.Policy = annotatedPolicy("StatefulSet", stored.Policy, stored.Workload)
+	if sts, isStatefulSet := stored.Workload.(*appsv1.StatefulSet); isStatefulSet {
+		sts = sts.DeepCopy()
+		sts.Spec.Template = c.sts.Spec.Template // with a sidecar, no pod has the stored template
+		at.Workload = sts
+	}
 	return countStatefulSetPods(at)
 }

@@ -58,6 +58,26 @@ func TestStatesAcceptABlockedScaleDown(t *testing.T) {
 	}
 }
 
+// The stored StatefulSet would replace its failed pods. The wrapper makes them surplus.
+func TestScaleDownOfAWrapperNeedsThePolicy(t *testing.T) {
+	hibernates := func(workload plan.Object) {
+		if workload.GetLabels()["hibernate"] != "" {
+			merging("spec: {replicas: 0}")(workload)
+		}
+	}
+	for policy, stalls := range map[string]bool{keepsBroken: true, replacesBroken: false} {
+		scope := scaleDownScope("spec: {replicas: 2}", showing(hibernates, merging(policy)))
+		scope.Edits[0].Change = merging("metadata: {labels: {hibernate: now}}")
+		report, found := plantest.Explore(scope, 10_000)
+		switch {
+		case stalls && !strings.Contains(fmt.Sprint(found), "blocked: delete pod web-1"):
+			t.Errorf("got %v, want a stall", found)
+		case !stalls && (found != nil || !report.Complete):
+			t.Errorf("with the policy: %v: %v", report, found)
+		}
+	}
+}
+
 func TestOwnGoalSeesABlockedScaleDown(t *testing.T) {
 	scope, blocked := scaleDownScope(inOrder, showing()), errors.New("the scale-down is blocked")
 	scope.Goal = func(at plantest.Snapshot) error {
@@ -164,7 +184,9 @@ func TestGoalAcceptsOnlyABlockedScaleDown(t *testing.T) {
 		"two failed pods":           {pods: blocked},
 		"a ready pod between them":  {pods: "Ready Succeeded Ready Failed"},
 		"an update that waits":      {pods: blocked, stored: "spec: {" + newImage + "}"},
-		"the wrapper scales down":   {pods: blocked, stored: "spec: {replicas: 3}", shown: "spec: {replicas: 1}"},
+		"the wrapper scales down":   {pods: blocked, stored: "spec: {replicas: 3}", shown: "spec: {replicas: 1}", want: tooMany},
+		"the wrapper adds a pod":    {pods: blocked, stored: "spec: {replicas: 0}", shown: "spec: {replicas: 1}"},
+		"Recreate, with no old pod": {pods: blocked, stored: recreates, shown: inPod("containers: [{name: main, image: 'web:1'}]")},
 		"one failed pod":            {pods: "Ready Ready Failed", want: tooMany},
 		"the highest pod is ready":  {pods: "Ready Failed Failed Ready", want: tooMany},
 		"an unready pod":            {pods: "Ready Running Failed", want: tooMany},
