@@ -21,12 +21,14 @@ CREATE TABLE IF NOT EXISTS kubeplan_store (id INTEGER PRIMARY KEY, version TEXT 
 
 // ErrOutdated means that the database no longer has what this host has loaded or saved. A restart
 // accepts whatever the database has, so first do what the error says. A Job can then run again.
-var ErrOutdated = errors.New("another host has saved, or the database has returned to an older save, as after a failover. " +
-	"A restart can then wipe a disk again, or give it to the wrong pod. So first edit the manifest of each volume: " +
-	"set persistentVolumeReclaimPolicy to Retain, and let claimRef name the claim whose data the disk has now. " +
-	"If a disk may have gone to a claim of another name since that save, also stop all hosts and pods, and drop both tables, " +
-	"which loses the objects that have no manifest. " +
-	"Then start only one host, and let it apply these manifests before it calls Settle or Reclaim")
+var ErrOutdated = errors.New(`another host has saved, or the database has returned to an older save, as after a failover.
+A plain restart can wipe a disk again, or give a pod the wrong disk. Instead:
+  1. Stop all hosts and their pods.
+  2. In the manifest of each volume, set persistentVolumeReclaimPolicy to Retain. Let claimRef
+     name the claim whose data the disk has now. Name each claim only once.
+  3. If a claim may have got another disk since that save, or a disk a claim of another name,
+     drop both tables. That loses the objects that have no manifest.
+  4. Start one host, and let it apply the manifests before it calls Settle or Reclaim`)
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may
 // read the rows, which include Secrets. Only one program may run a host on them: the database is no

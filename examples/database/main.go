@@ -37,19 +37,20 @@
 // [ErrOutdated], which says what to do before a restart. A host that starts later gets no error,
 // but needs the same steps. A Job can run again.
 //
-// If a disk may have gone to a claim of another name during the lag, correct the manifests, and
-// start anew as below. The old store would refuse these manifests, and start pods on the wrong
-// disks. Starting anew also helps if a pod waits for the data of an earlier claim.
+// If a claim may have got another disk during the lag, or a disk a claim of another name, correct
+// the manifests, and start anew as below. The old store can refuse these manifests, and start pods
+// on the wrong disks. Starting anew also helps if a pod waits for the data of an earlier claim.
 //
 // A supervisor restarts a host without these steps. So fail over only to a synchronous replica, or
-// always have the reclaim policy Retain and a claimRef in the manifest of each volume. A failover
-// can still end the host, even with a synchronous replica.
+// always have the reclaim policy Retain and a claimRef in the manifest of each volume. These fields
+// prevent a wipe, but a claim that you have moved during the lag returns to its old disk. A
+// failover can still end the host, even with a synchronous replica.
 //
 // # Start anew
 //
 // To change an immutable field, such as the size in a claim template, start with an empty store. Do
-// that only if the manifest of each volume names its claim, as in db.yaml. Otherwise any claim may
-// get any disk. Stop the host and its pods, and drop both tables:
+// that only if the manifest of each volume names its claim, as in db.yaml, and no two name the same
+// claim. Otherwise a pod may get the wrong disk. Stop the host and its pods, and drop both tables:
 //
 //	DROP TABLE kubeplan_objects; DROP TABLE kubeplan_store
 //

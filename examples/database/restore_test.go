@@ -110,6 +110,29 @@ func TestAdviceForDisksThatHaveChangedTheirClaims(t *testing.T) {
 	}
 }
 
+func TestAdviceForAClaimThatHasChangedItsDisk(t *testing.T) {
+	db := newDB(t)
+	h := startWithPods(t, db)
+	failOver := stopReplica(t, h)
+	apply(t, h, dbYAML(t, "replicas: 3", "replicas: 2")...)
+	remove(t, h, "PersistentVolumeClaim", "data-db-2")
+	check(t, h.stepUntilIdle(t.Context()))
+	replaced := dbYAML(t, "disk-2", "new-disk") // only this volume names the claim
+	apply(t, h, replaced...)
+	check(t, h.stepUntilIdle(t.Context()))
+	before := h.output()
+	failOver()
+
+	execute(t, db, advised(t, `DROP TABLE .*`))
+	h = start(t, db)
+	apply(t, h, replaced...)
+	check(t, h.stepUntilIdle(t.Context()))
+	const want = `db-2 starts with "db:1" on new-disk`
+	if !strings.Contains(before, want) || !strings.Contains(h.output(), want) {
+		t.Errorf("want %q before and after the failover, got\n%sand\n%s", want, before, h.output())
+	}
+}
+
 // The package comment has these steps.
 func TestStartAnewCorrectsAClaimTemplate(t *testing.T) {
 	for _, policy := range []string{"Retain", "Delete"} {
