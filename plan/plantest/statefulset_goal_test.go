@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/host/local"
 	"github.com/kubeplan/kubeplan/plan/plantest"
@@ -93,24 +94,18 @@ func TestOwnGoalSeesABlockedScaleDown(t *testing.T) {
 
 // keepingSurplus is a wrapper that never deletes a surplus pod with this phase.
 func keepingSurplus(phase corev1.PodPhase) func(workloads.Kind) workloads.Kind {
-	return func(kind workloads.Kind) workloads.Kind {
-		planner := kind.Plan
-		kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-			result, err := planner(workload, observed)
-			for _, pod := range observed.List("Pod") {
-				isSurplus := pod.GetName() != "web-0" && *workload.(*appsv1.StatefulSet).Spec.Replicas == 1
-				if !isSurplus || pod.(*corev1.Pod).Status.Phase != phase {
-					continue
-				}
-				result.Actions = slices.DeleteFunc(result.Actions, func(a plan.Action) bool {
-					deletion, deletes := a.(plan.Delete)
-					return deletes && deletion.Object.UID == pod.GetUID()
-				})
+	return asWrapper(plannertest.Spoil(func(workload plan.Object, observed workloads.Observed, result *workloads.Result) {
+		for _, pod := range observed.List("Pod") {
+			isSurplus := pod.GetName() != "web-0" && *workload.(*appsv1.StatefulSet).Spec.Replicas == 1
+			if !isSurplus || pod.(*corev1.Pod).Status.Phase != phase {
+				continue
 			}
-			return result, err
+			result.Actions = slices.DeleteFunc(result.Actions, func(a plan.Action) bool {
+				deletion, deletes := a.(plan.Delete)
+				return deletes && deletion.Object.UID == pod.GetUID()
+			})
 		}
-		return kind
-	}
+	}))
 }
 
 func TestStatesFindAStalledScaleDown(t *testing.T) {
@@ -221,16 +216,12 @@ func TestBlockedScaleDownExcusesNoLostClaim(t *testing.T) {
 }
 
 func TestPodsThatOnlySeemFinishedBlockNothing(t *testing.T) {
-	_, failed := withPods(t, "Ready", "Failed", "Failed")
-	showsFailedPods := func(kind workloads.Kind) workloads.Kind {
-		planner := kind.Plan
-		kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-			observed.List = plantest.NewSnapshot(nil, workload, failed...).List
-			return planner(workload, observed)
+	showsFailedPod := plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) {
+		if pod.Name == "web-1" {
+			pod.Status.Phase = corev1.PodFailed
 		}
-		return kind
-	}
-	subject := plantest.Wrap(ordered, showsFailedPods)
+	})
+	subject := wrap(ordered, showsFailedPod)
 	sts, others := withPods(t, "Ready", "Running", "Failed")
 	err := subject.Goal(plantest.NewSnapshot(nil, sts, others...))
 	if !strings.Contains(fmt.Sprint(err), "the number of pods is") {
