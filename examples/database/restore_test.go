@@ -81,6 +81,15 @@ func TestAdviceOfErrOutdatedKeepsTheData(t *testing.T) {
 	}
 }
 
+// startAnew follows the steps of the package comment.
+func startAnew(t *testing.T, db *sql.DB, manifests []plan.Object) *host {
+	execute(t, db, advised(t, `DROP TABLE .*`))
+	h := start(t, db)
+	apply(t, h, manifests...)
+	check(t, h.stepUntilIdle(t.Context()))
+	return h
+}
+
 func TestAdviceForDisksThatHaveChangedTheirClaims(t *testing.T) {
 	db := newDB(t)
 	h := startWithPods(t, db, reclaimPolicy("Delete")...)
@@ -97,10 +106,7 @@ func TestAdviceForDisksThatHaveChangedTheirClaims(t *testing.T) {
 		t.Error("the old store accepts the new claim of a disk, so the tables could stay")
 	}
 
-	execute(t, db, advised(t, `DROP TABLE .*`))
-	h = start(t, db)
-	apply(t, h, swapped...)
-	check(t, h.stepUntilIdle(t.Context()))
+	h = startAnew(t, db, swapped)
 	const want = `  db-0 starts with "db:1" on disk-0
   db-1 starts with "db:1" on disk-2
   db-2 starts with "db:1" on disk-1
@@ -123,17 +129,13 @@ func TestAdviceForAClaimThatHasChangedItsDisk(t *testing.T) {
 	before := h.output()
 	failOver()
 
-	execute(t, db, advised(t, `DROP TABLE .*`))
-	h = start(t, db)
-	apply(t, h, replaced...)
-	check(t, h.stepUntilIdle(t.Context()))
+	h = startAnew(t, db, replaced)
 	const want = `db-2 starts with "db:1" on new-disk`
 	if !strings.Contains(before, want) || !strings.Contains(h.output(), want) {
 		t.Errorf("want %q before and after the failover, got\n%sand\n%s", want, before, h.output())
 	}
 }
 
-// The package comment has these steps.
 func TestStartAnewCorrectsAClaimTemplate(t *testing.T) {
 	for _, policy := range []string{"Retain", "Delete"} {
 		t.Run(policy, func(t *testing.T) {
@@ -145,10 +147,7 @@ func TestStartAnewCorrectsAClaimTemplate(t *testing.T) {
 				t.Fatal("the claim template is not immutable")
 			}
 
-			execute(t, db, advised(t, `DROP TABLE .*`))
-			h = start(t, db)
-			apply(t, h, corrected...)
-			check(t, h.stepUntilIdle(t.Context()))
+			h = startAnew(t, db, corrected)
 			const want = `  db-0 starts with "db:1" on disk-0
   db-1 starts with "db:1" on disk-1
   db-2 starts with "db:1" on disk-2
