@@ -3,12 +3,10 @@ package host
 import (
 	"encoding/json"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/generic"
-	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
 
@@ -26,13 +24,6 @@ import (
 //	5      b, new        a b                  soon
 
 const (
-	// maxDelayAfterNewRefusal limits the backoff while the planner may have another object to try.
-	// With the full backoff, an object could wait 1000 s for each refused object that comes before
-	// it in the order of the planner.
-	maxDelayAfterNewRefusal = 5 * time.Second
-	// roundsUntilMaxDelay is the number of refused rounds after which the backoff reaches
-	// maxDelayAfterNewRefusal.
-	roundsUntilMaxDelay = 10
 	// maxRepeated limits how many repeated refusals are kept. The list could otherwise grow without
 	// end, for example if a refused pod has a new name in each plan.
 	maxRepeated = 100
@@ -118,9 +109,5 @@ func interchangeable(a plan.Action) string {
 func withoutTargets(list []plan.Undone, targets map[plan.Ref]bool) []plan.Undone {
 	return slices.DeleteFunc(list, func(u plan.Undone) bool { return targets[u.Action.Target()] })
 }
-
-// isAboutOneObject reports whether the API server may accept other objects after this refusal. An
-// API server that is busy or down needs the full backoff.
-func isAboutOneObject(u plan.Undone) bool { return !refusals.IsRetried(u.Refusal) }
 
 func last(n int, list []plan.Undone) []plan.Undone { return list[max(0, len(list)-n):] }
