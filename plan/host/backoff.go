@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/planner/refusals"
 	"github.com/kubeplan/kubeplan/plan"
 )
@@ -15,12 +16,16 @@ const (
 	maxDelayAfterNewRefusal = 5 * time.Second
 	// roundsUntilMaxDelay is the number of refused rounds after which the backoff reaches
 	// maxDelayAfterNewRefusal.
-	roundsUntilMaxDelay = 10
+	roundsUntilMaxDelay = 11
+	// seriesLength is the number of shortened delays that count as one round. Together they take half
+	// of the longest backoff, so they are as good as waiting for any delay that can still double. If
+	// they never counted, a DaemonSet with 300 refused pods would hardly back off for three hours.
+	seriesLength = 100
 )
 
-// backOff counts a round in which something was not done, and returns the delay until the next one.
-// See compareRefusals for the arguments.
-func (w *Workload) backOff(earlier, fresh, repeated []plan.Undone) time.Duration {
+// backOff returns the delay after a round in which something was not done. undone are the actions
+// of that round. See compareRefusals for the other arguments.
+func (w *Workload) backOff(undone, earlier, fresh, repeated []plan.Undone) time.Duration {
 	// An action that is refused for the first time must not inherit the long backoff of a lasting
 	// refusal. If an earlier refusal is not repeated, the planner may only be trying the same
 	// refused objects one after the other, and the backoff has to stay.
@@ -34,11 +39,23 @@ func (w *Workload) backOff(earlier, fresh, repeated []plan.Undone) time.Duration
 		w.RereadRounds = 0
 		rounds = &w.RefusedRounds
 	}
-	*rounds++
-	if slices.ContainsFunc(fresh, isAboutOneObject) {
-		return min(w.delay(*rounds), maxDelayAfterNewRefusal)
+	// The backoff doubles only after a delay that is waited for. If a shortened delay counted, ten
+	// refused pods would raise the backoff to 1000 s within a minute.
+	if w.delay(*rounds+1) > maxDelayAfterNewRefusal && slices.ContainsFunc(fresh, isAboutOneObject) {
+		if endsSeries(earlier, undone) {
+			*rounds++
+		}
+		return maxDelayAfterNewRefusal
 	}
+	*rounds++
 	return w.delay(*rounds)
+}
+
+// endsSeries reports whether the planner has tried a further seriesLength objects, one in each round.
+// If a round has several refusals, the number of earlier refusals does not show how much time has
+// passed.
+func endsSeries(earlier, undone []plan.Undone) bool {
+	return (len(earlier)+1)%seriesLength == 0 && len(generic.Filter(undone, isRefusal)) == 1
 }
 
 // delay returns the backoff after a number of failures. It doubles from 5 ms on, as in the work

@@ -105,6 +105,7 @@ func TestRefusedObjectsStarveNoOther(t *testing.T) {
 				most := 10 * int(crowd.size)
 				if _, isJob := crowd.workload(crowd.size).(*batchv1.Job); isJob {
 					most += int(refusedFor.Minutes()) // its backoff ends at a minute
+					most += 5                         // and takes some attempts to get there
 				}
 				if requests > most {
 					t.Errorf("%d requests, want at most %d", requests, most)
