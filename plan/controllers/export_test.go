@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -18,9 +19,15 @@ import (
 	"github.com/kubeplan/kubeplan/plan/controllers/internal/events"
 )
 
+// Reconciler has the rate limiter that knows when to call the reconciler again after an error.
+type Reconciler struct {
+	reconcile.Func
+	RateLimiter workqueue.TypedRateLimiter[ctrl.Request]
+}
+
 // WithClient returns the reconciler of a controller. It fills its caches from a client before each
 // call, since a fake client has no watches.
-func (c Controller[T]) WithClient(cached client.Client, live client.Reader, object T) (reconcile.Reconciler, error) {
+func (c Controller[T]) WithClient(cached client.Client, live client.Reader, object T) (*Reconciler, error) {
 	kind, err := cached.GroupVersionKindFor(object)
 	if err != nil {
 		return nil, err
@@ -38,14 +45,15 @@ func (c Controller[T]) WithClient(cached client.Client, live client.Reader, obje
 	for _, name := range c.Planner.Observes {
 		r.caches.observed = append(r.caches.observed, newCache(builtIn[name].WithKind(name)))
 	}
-	return reconcile.Func(func(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	fillAndReconcile := func(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 		for _, cache := range r.caches.all() {
 			if err := cache.fill(ctx, cached); err != nil {
 				return ctrl.Result{}, err
 			}
 		}
 		return r.Reconcile(ctx, request)
-	}), nil
+	}
+	return &Reconciler{Func: fillAndReconcile, RateLimiter: r.retries}, nil
 }
 
 // fill lists all objects. A fake client gives the list no version, so it is that of the latest

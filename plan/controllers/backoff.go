@@ -1,0 +1,62 @@
+package controllers
+
+import (
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/host"
+)
+
+// backoff lets the delay of a workload double only after that delay has passed. Package host has no
+// clock, so it counts each round that fails, also one that an event has caused. If a quota admits
+// nine of ten pods, the events of those nine would delay the tenth pod by minutes.
+//
+// Each counter of [host.Workload] has its own delay. Otherwise the short delay after a conflict would
+// count as the long delay after a refusal.
+type backoff struct {
+	refused, reread delay
+}
+
+// delay is the current step of a backoff.
+type delay struct {
+	rounds int // the value of its counter in host.Workload
+	end    time.Time
+}
+
+// discountEarlyRound is called after each round, with its Retry and its refusals. If the round came
+// before the end of the delay, it takes back what the round has added to the counters of w. It
+// returns the corrected Retry.
+func (b *backoff) discountEarlyRound(now time.Time, w *host.Workload, retry time.Duration, refusals []refusal) time.Duration {
+	if retry == 0 {
+		return 0
+	}
+	current, rounds := &b.refused, &w.RefusedRounds
+	if w.RereadRounds > 0 {
+		current, rounds = &b.reread, &w.RereadRounds
+	}
+	if !now.Before(current.end) {
+		*current = delay{rounds: *rounds, end: now.Add(retry)}
+		return retry
+	}
+
+	// An early round never postpones the end. It can bring the end forward, since the backoff begins
+	// anew after a success or a new refusal. But if the host has not counted the round, the host has
+	// only shortened the delay to try another object, and the full delay has yet to pass.
+	if *rounds != current.rounds {
+		*rounds = min(*rounds, current.rounds)
+		*current = delay{rounds: *rounds, end: plan.Earliest(current.end, now.Add(retry))}
+	}
+	return min(retry, max(current.end.Sub(now), retryAfter(refusals)))
+}
+
+// retryAfter returns the longest delay that the API server has asked for.
+func retryAfter(refusals []refusal) (longest time.Duration) {
+	for _, refusal := range refusals {
+		if seconds, isAsked := apierrors.SuggestsClientDelay(refusal.err); isAsked {
+			longest = max(longest, time.Duration(seconds)*time.Second)
+		}
+	}
+	return longest
+}
