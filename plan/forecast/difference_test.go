@@ -110,6 +110,8 @@ func TestDifference(t *testing.T) {
 		{"the annotation of the tool", plain + claim("data", ""), plain, "argocd", "warning DataDeleted PersistentVolumeClaim data", "Prune=false", "helm.sh"},
 		{"a Job of the installation", job("name: seed", "", ""), next(job("name: seed", "", "")),
 			"helm", "refusal FieldImmutable Job seed", "--is-upgrade", ""},
+		{"a Job with the revision in its name", job("name: migrate-1", "", ""), next(job("name: migrate-1", "", "")),
+			"helm", "refusal FieldImmutable Job migrate-1", "--accept FieldImmutable=job/migrate-1.", ""},
 		{"a hook deletes the object", app("StatefulSet", "serviceName: a,", "", ""),
 			app("StatefulSet", "serviceName: b,", "", "") + job("name: prepare, "+preHook, "", "command: [kubectl, delete, sts, web],"), "helm",
 			"warning FieldImmutable StatefulSet web", "1 changed object not checked", ""},
