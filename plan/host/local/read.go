@@ -27,6 +27,8 @@ import (
 // The error names the file and the place of each of these mistakes:
 //
 //   - a misspelled field, a misspelled workload kind, or a wrong apiVersion
+//   - a workload with "replicas:" and no value, as some charts render it. That would mean one pod.
+//   - an object without a name
 //   - a key or an object that appears twice, also in two files
 //   - a pattern that matches no file, or a file of zero bytes. A file of only comments is fine.
 //
