@@ -20,7 +20,7 @@
 // If a server hangs on an open connection, a save waits for a minute before it tries the next one.
 //
 // Call db.SetConnMaxLifetime(time.Minute). A connection from a read-only period of the database
-// stays read-only.
+// can stay read-only.
 //
 // After a network failure, the server can keep the lock of a lost connection. So run this statement
 // once, before the host connects. PgBouncer would refuse the same setting in the address.
@@ -37,14 +37,15 @@
 // [ErrOutdated], which says what to do before a restart. A host that starts later gets no error,
 // but needs the same steps. A Job can run again.
 //
-// If a claim may have got another disk during the lag, or a disk a claim of another name, correct
-// the manifests, and start anew as below. The old store can refuse these manifests, and start pods
-// on the wrong disks. Starting anew also helps if a pod waits for the data of an earlier claim.
+// If any binding between a claim and a disk may have changed during the lag, correct the manifests,
+// and start anew as below. The old store can refuse these manifests, and start pods on the wrong
+// disks. Starting anew also helps if a pod waits for the data of an earlier claim.
 //
 // A supervisor restarts a host without these steps. So fail over only to a synchronous replica, or
-// always have the reclaim policy Retain and a claimRef in the manifest of each volume. These fields
-// prevent a wipe, but a claim that you have moved during the lag returns to its old disk. A
-// failover can still end the host, even with a synchronous replica.
+// always have the reclaim policy Retain and a claimRef in the manifest of each volume. Each
+// StatefulSet then needs whenScaled: Retain, or a pod waits for its disk after a scale-down and a
+// scale-up. These fields prevent a wipe, but a claim that you have moved during the lag returns to
+// its old disk. A failover can still end the host, even with a synchronous replica.
 //
 // # Start anew
 //

@@ -3,6 +3,7 @@ package main
 import (
 	"database/sql"
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -88,6 +89,45 @@ func startAnew(t *testing.T, db *sql.DB, manifests []plan.Object) *host {
 	apply(t, h, manifests...)
 	check(t, h.stepUntilIdle(t.Context()))
 	return h
+}
+
+// The last step of ErrOutdated needs no handover.
+func TestAdviceForAPodThatWaits(t *testing.T) {
+	db := failOverBehindAWipe(t)
+	manifests := dbYAML(t, reclaimPolicy("Retain")...)
+	h := start(t, db)
+	apply(t, h, manifests...)
+	check(t, h.stepUntilIdle(t.Context()))
+	if strings.Contains(h.output(), startsOnDisk2) {
+		t.Fatalf("the pod does not wait:\n%s", h.output())
+	}
+
+	for _, table := range regexp.MustCompile(`kubeplan_\w+`).FindAllString(ErrOutdated.Error(), -1) {
+		execute(t, db, "DROP TABLE "+table)
+	}
+	h = start(t, db)
+	apply(t, h, manifests...)
+	check(t, h.stepUntilIdle(t.Context()))
+	if strings.Contains(h.output(), "is wiped") || !strings.HasSuffix(h.output(), startsOnDisk2) {
+		t.Errorf("the pod has not got its data back:\n%s", h.output())
+	}
+}
+
+func TestRetainedVolumesNeedRetainedClaims(t *testing.T) {
+	for whenScaled, wantsStart := range map[string]bool{"Retain": true, "Delete": false} {
+		t.Run(whenScaled, func(t *testing.T) {
+			retention := "persistentVolumeClaimRetentionPolicy: {whenScaled: " + whenScaled + "}\n  selector:"
+			edits := append(reclaimPolicy("Retain"), "selector:", retention)
+			h := startWithPods(t, newDB(t), edits...)
+			for _, replicas := range []string{"replicas: 2", "replicas: 3"} {
+				apply(t, h, dbYAML(t, append(edits, "replicas: 3", replicas)...)...)
+				check(t, h.stepUntilIdle(t.Context()))
+			}
+			if strings.Contains(h.output(), "is wiped") || strings.HasSuffix(h.output(), startsOnDisk2) != wantsStart {
+				t.Errorf("want no wipe, and a start of db-2: %t. Got:\n%s", wantsStart, h.output())
+			}
+		})
+	}
 }
 
 func TestAdviceForDisksThatHaveChangedTheirClaims(t *testing.T) {
