@@ -49,6 +49,31 @@ var forgetsPercentages = withBug(switchedOff, plannertest.Misreading(func(d *app
 	}
 }))
 
+func surgeScope(w wrapper) plantest.Scope { return plantest.BoundedScope(surgeSubject(), w) }
+
+// capsSurgeAt is smallSurge with another limit.
+func capsSurgeAt(pods int) wrapper {
+	return withBug(switchedOff, plannertest.Misreading(func(d *appsv1.Deployment) {
+		if surgePods(d) > 1 {
+			setMaxSurge(d, intstr.FromInt(pods))
+		}
+	}))
+}
+
+// alwaysSurges also raises a limit, so it needs WrapperScope.
+func alwaysSurges(maxSurge string) wrapper {
+	return withBug(switchedOff, plannertest.Misreading(func(d *appsv1.Deployment) { setMaxSurge(d, intstr.Parse(maxSurge)) }))
+}
+
+// The rule gets the template that the wrapper shows, so a sidecar does not make the pods look old.
+func TestOneMorePodAcceptsASidecar(t *testing.T) {
+	addsSidecar := plannertest.Misreading(func(d *appsv1.Deployment) {
+		pod := &d.Spec.Template.Spec
+		pod.Containers = append(pod.Containers, corev1.Container{Name: "sidecar", Image: "sidecar:1"})
+	})
+	plantest.Check(t, plantest.WrapperScope(surgeSubject(), withBug(alwaysSurges("1"), addsSidecar)))
+}
+
 // Wrap alone accepts each of these bugs. So the rule of the example has to find it.
 func TestMutantsOfIntent(t *testing.T) {
 	falseMeansOn := plannertest.Misreading(func(rs *appsv1.ReplicaSet) {
@@ -77,6 +102,10 @@ func TestMutantsOfIntent(t *testing.T) {
 		"a maxSurge of 0 becomes 1":         {surgeScope(forgetsZero), "raises the stored maxSurge from 0 to 1"},
 		"a percentage has no limit":         {surgeScope(forgetsPercentages), "adds more than one pod"},
 		"a manifest has no limit":           {manifestScope(t, switchedOff), "adds more than one pod"},
+		"the surge is one too high":         {surgeScope(capsSurgeAt(2)), "adds more than one pod"},
+		"a manifest gets two more pods":     {manifestScope(t, capsSurgeAt(2)), "adds more than one pod"},
+		"the surge is always 2":             {plantest.WrapperScope(surgeSubject(), alwaysSurges("2")), "adds more than one pod"},
+		"the surge is always 100%":          {plantest.WrapperScope(surgeSubject(), alwaysSurges("100%")), "adds more than one pod"},
 		"no hibernation":                    {hibernateScope(switchedOff), "a pod is active"},
 		"false switches the hibernation on": {hibernateScope(withBug(hibernate, falseMeansOn)), "the plans differ"},
 		"sessions are ignored":              {idlestScope(switchedOff), "a busy pod is deleted"},

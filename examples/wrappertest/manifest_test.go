@@ -26,7 +26,6 @@ func manifestScope(t testing.TB, wrapper func(workloads.Kind) workloads.Kind) pl
 	builtIn := plantest.Deployments()
 	cart.Namespace, cart.Name = "default", builtIn.Start[0].GetName()
 	builtIn.Start[0] = cart
-	scope := plantest.BoundedScope(builtIn, wrapper)
-	scope.Step = withOneMorePod(scope.Step)
-	return scope
+	builtIn.Step = withOneMorePod(builtIn.Step)
+	return plantest.BoundedScope(builtIn, wrapper)
 }

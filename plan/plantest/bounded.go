@@ -39,7 +39,7 @@ import (
 //
 // # What is not compared
 //
-// State these in a rule of your own:
+// State these in a rule of your own. To see the stored objects, set it after BoundedScope:
 //
 //   - Each other field, such as replicas, paused, suspend, podManagementPolicy, backoffLimit and
 //     concurrencyPolicy.

@@ -27,7 +27,8 @@ import (
 // another name, Check logs what to change. That is no failure, so run it once with -v.
 //
 // Check cannot find a missing rule, so a wrapper that does the wrong thing passes. State its
-// purpose in a Goal or a Step. Then switch the wrapper off, and see "rules" or "histories" fail.
+// purpose in a Goal or a Step. Then try a wrapper that does nothing, and one that sets a wrong
+// value. For each, "rules" or "histories" has to fail.
 func Check(t *testing.T, s Scope) {
 	t.Helper()
 	s.checkSetup(t)

@@ -105,6 +105,9 @@ func All[T plan.Object](s Snapshot) []T {
 // ReplicaSets, and those of a CronJob through its Jobs. It reads no status and no selector: a pod
 // counts until it is released, and an orphan once it is adopted.
 //
+// Use it in a Goal. In a Step, an adoption can raise the count beyond a limit although the planner
+// is correct. So borrow the built-in bounds there, as Subject.Step describes.
+//
 // A rule that you set after [Wrap] gets the stored pods, whatever the wrapper shows to its planner.
 func ActivePods(at Snapshot) []*corev1.Pod {
 	if at.Workload == nil {

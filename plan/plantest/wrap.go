@@ -28,11 +28,15 @@ import (
 // as a changed original, a dropped action or a forgotten Wake.
 //
 // Wrap cannot know what the wrapper is meant to do, so a wrapper that shows the wrong thing passes.
-// State the purpose in a Goal, Step or Order of your own. Set it after Wrap, so that it sees the
-// stored objects, and call the previous rule from it.
+// State the purpose in a Goal, Step or Order of your own, and call the previous rule from it. A
+// rule that you set after Wrap sees the stored objects. A rule that you set before Wrap sees only
+// what the wrapper shows.
 //
 // Before Wrap:
 //
+//   - If the wrapper has a limit of its own, set the rule that checks it: see Subject.Step. After
+//     Wrap, the previous Step passes its snapshot through the wrapper, which may overwrite the
+//     limit that your rule has set.
 //   - If the wrapper observes another kind, add such an object to Start. Each drawn snapshot then
 //     has that object, too.
 //   - If the wrapper reads the time, set Calendar. Half of the snapshots of the rules are then up to
