@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -65,6 +66,34 @@ func alwaysSurges(maxSurge string) wrapper {
 	return withBug(switchedOff, plannertest.Misreading(func(d *appsv1.Deployment) { setMaxSurge(d, intstr.Parse(maxSurge)) }))
 }
 
+// pausesBetween is pauseAtNight with other hours. Its Wake agrees with them.
+func pausesBetween(dusk, dawn int) wrapper {
+	return withBug(switchedOff, func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		d, now := workload.(*appsv1.Deployment).DeepCopy(), observed.Now.UTC()
+		d.Spec.Paused = d.Spec.Paused || now.Hour() >= dusk || now.Hour() < dawn
+		until := now.Truncate(time.Hour).Add(time.Hour)
+		for until.Hour() != dusk && until.Hour() != dawn {
+			until = until.Add(time.Hour)
+		}
+		result, err := planner(d, observed)
+		result.Wake = plan.Earliest(result.Wake, until)
+		return result, err
+	})
+}
+
+// withBugBefore returns a wrapper that does something else to its own input.
+func withBugBefore(correct wrapper, bug plannertest.Bug) wrapper {
+	return func(kind workloads.Kind) workloads.Kind { return withBug(switchedOff, bug)(correct(kind)) }
+}
+
+func misreadsConfig(change func(*corev1.ConfigMap)) wrapper {
+	return withBugBefore(followConfig, plannertest.Observing(func(obj, _ plan.Object) {
+		if config, isConfig := obj.(*corev1.ConfigMap); isConfig {
+			change(config)
+		}
+	}))
+}
+
 // The rule gets the template that the wrapper shows, so a sidecar does not make the pods look old.
 func TestOneMorePodAcceptsASidecar(t *testing.T) {
 	addsSidecar := plannertest.Misreading(func(d *appsv1.Deployment) {
@@ -93,6 +122,18 @@ func TestMutantsOfIntent(t *testing.T) {
 		return planner(workload, observed)
 	}
 	onlyWakes := plannertest.Misreading(func(d *appsv1.Deployment) { d.Spec.Paused = false })
+	keepsOnePod := plannertest.Misreading(func(rs *appsv1.ReplicaSet) {
+		if rs.Annotations[hibernation] == "true" {
+			rs.Spec.Replicas = new(int32(1))
+		}
+	})
+	sameCost := plannertest.Seeing(func(pod *corev1.Pod, _ plan.Object) { pod.Annotations[corev1.PodDeletionCost] = "0" })
+	ignoresBinaryData := misreadsConfig(func(config *corev1.ConfigMap) { config.BinaryData = nil })
+	ignoresValues := misreadsConfig(func(config *corev1.ConfigMap) {
+		for key := range config.Data {
+			config.Data[key] = "debug"
+		}
+	})
 
 	for name, test := range map[string]struct {
 		scope plantest.Scope
@@ -106,14 +147,23 @@ func TestMutantsOfIntent(t *testing.T) {
 		"a manifest gets two more pods":     {manifestScope(t, capsSurgeAt(2)), "adds more than one pod"},
 		"the surge is always 2":             {plantest.WrapperScope(surgeSubject(), alwaysSurges("2")), "adds more than one pod"},
 		"the surge is always 100%":          {plantest.WrapperScope(surgeSubject(), alwaysSurges("100%")), "adds more than one pod"},
+		"one pod stays awake":               {hibernateScope(withBug(hibernate, keepsOnePod)), "a pod is active"},
 		"no hibernation":                    {hibernateScope(switchedOff), "a pod is active"},
 		"false switches the hibernation on": {hibernateScope(withBug(hibernate, falseMeansOn)), "the plans differ"},
 		"sessions are ignored":              {idlestScope(switchedOff), "a busy pod is deleted"},
 		"the busiest pod goes first":        {idlestScope(withBug(idlestFirst, busiestFirst)), "a busy pod is deleted"},
+		"each pod has the same cost":        {idlestScope(withBug(idlestFirst, sameCost)), "a busy pod is deleted"},
+		"binaryData is ignored":             {configScope(ignoresBinaryData), "old configuration"},
+		"only the keys count":               {configScope(ignoresValues), "old configuration"},
 		"the ConfigMap is ignored":          {configScope(switchedOff), "old configuration"},
 		"the template generation is kept":   {configScope(withBug(followConfig, keepsGeneration)), "guarantee"},
 		"no pause":                          {nightScope(withBug(pauseAtNight, onlyWakes)), "begins at night"},
 		"the night begins an hour late":     {nightScope(withBug(pauseAtNight, beginsLate)), "begins at night"},
+		"the night is from 23:00":           {nightScope(pausesBetween(23, 6)), "sleeps through"},
+		"the night is until 7:00":           {nightScope(pausesBetween(22, 7)), "sleeps through"},
+		"the night is from 21:00":           {nightScope(pausesBetween(21, 6)), "sleeps through"},
+		"the night is until 5:00":           {nightScope(pausesBetween(22, 5)), "sleeps through"},
+		"the user's pause is ignored":       {nightScope(withBugBefore(pauseAtNight, onlyWakes)), "the user has paused"},
 		"the night never ends":              {nightScope(withBug(pauseAtNight, neverResumes)), "the goal is not reached"},
 	} {
 		t.Run(name, func(t *testing.T) {

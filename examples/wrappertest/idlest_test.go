@@ -32,7 +32,7 @@ func idlestScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	addSessions := func(pod *corev1.Pod) { metav1.SetMetaDataAnnotation(&pod.ObjectMeta, sessions, "9") }
 	scope.Edits = append(scope.Edits, plantest.EditOf("kubectl annotate pod web-* "+sessions+"=9", "web-*", addSessions))
 
-	// This is what the wrapper is meant to do.
+	// This is what the wrapper is meant to do. The rule does not check the order among busy pods.
 	bounds := scope.Step
 	scope.Step = func(before, after plantest.Snapshot) error {
 		if busyPods(after) < min(busyPods(before), desiredPods(before)) {

@@ -2,7 +2,9 @@ package wrappertest
 
 import (
 	"errors"
+	"fmt"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 
@@ -34,28 +36,42 @@ func nightScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope {
 	// This is what the wrapper is meant to do: no rollout begins at night, and each one ends by day.
 	bounds, goalAsShown := scope.Step, scope.Goal
 	scope.Step = func(before, after plantest.Snapshot) error {
-		if isNight(before) && len(after.List("ReplicaSet")) > len(before.List("ReplicaSet")) {
+		begins := len(after.List("ReplicaSet")) > len(before.List("ReplicaSet"))
+		if begins && isNight(before.Now) {
 			return errors.New("a rollout begins at night")
+		}
+		if begins && before.Workload.(*appsv1.Deployment).Spec.Paused {
+			return errors.New("a rollout begins although the user has paused it")
 		}
 		return bounds(before, after)
 	}
 	scope.Goal = func(at plantest.Snapshot) error {
-		if isNight(at) {
+		if isNight(at.Now) {
 			return goalAsShown(at)
 		}
 		return plain.Goal(at)
 	}
+
+	// The clock of a history jumps to the Wake of the wrapper. So a night that begins or ends an hour
+	// late would skip the hour in which the rules above fail.
+	formulas := scope.Formulas
+	scope.Formulas = func(at plantest.Snapshot, result workloads.Result) error {
+		if !result.Wake.IsZero() && isNight(result.Wake.Add(-time.Nanosecond)) != isNight(at.Now) {
+			return fmt.Errorf("the wrapper sleeps through dusk or dawn, until %v", result.Wake)
+		}
+		return formulas(at, result)
+	}
 	scope.Sometimes = map[string]func(plantest.Snapshot) bool{
 		"a new image waits for the morning": func(at plantest.Snapshot) bool {
 			image := at.Workload.(*appsv1.Deployment).Spec.Template.Spec.Containers[0].Image
-			return isNight(at) && image == "web:2" && len(at.List("ReplicaSet")) == 1
+			return isNight(at.Now) && image == "web:2" && len(at.List("ReplicaSet")) == 1
 		},
 	}
 	return scope
 }
 
 // isNight does not call the code under test, or it would repeat its mistakes.
-func isNight(at plantest.Snapshot) bool {
-	hour := at.Now.UTC().Hour()
+func isNight(now time.Time) bool {
+	hour := now.UTC().Hour()
 	return hour >= 22 || hour < 6
 }
