@@ -89,9 +89,14 @@ func atMostTwoScope(wrapper func(workloads.Kind) workloads.Kind) plantest.Scope 
 	scope := plantest.WrapperScope(plantest.ReplicaSets(), wrapper)
 	scope.Start[0].(*appsv1.ReplicaSet).Spec.Replicas = new(int32(4))
 
+	// The previous Goal accepts each size that the wrapper shows, so check both ends.
 	goal := scope.Goal
 	scope.Goal = func(at plantest.Snapshot) error {
-		if pods := plantest.ActivePods(at); len(pods) > 2 {
+		least := 1
+		if replicas := at.Workload.(*appsv1.ReplicaSet).Spec.Replicas; replicas != nil {
+			least = min(int(*replicas), 2)
+		}
+		if pods := plantest.ActivePods(at); len(pods) < least || len(pods) > 2 {
 			return fmt.Errorf("%d pods are active", len(pods))
 		}
 		return goal(at)

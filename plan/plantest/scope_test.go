@@ -1,6 +1,7 @@
 package plantest_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -87,6 +88,17 @@ func TestRecipesFindARaisedLimitBesideAChangedTemplate(t *testing.T) {
 		_, found := plantest.Explore(scope, 10_000)
 		if want := "guarantee MaxUnavailable"; found == nil || !strings.Contains(found.Script, want) {
 			t.Errorf("%s: got %v, want %q", builtIn.Kind(nil).Name, found, want)
+		}
+	}
+}
+
+func TestExampleOfCheckFindsAMutantWithAWrongSize(t *testing.T) {
+	for _, size := range []int{1, 3} {
+		scope := atMostTwoScope(asWrapper(showingSpec(fmt.Sprint("replicas: ", size))))
+		scope.Budget = plantest.Budget{}
+		_, found := plantest.Explore(scope, 10_000)
+		if want := fmt.Sprint(size, " pods are active"); found == nil || !strings.Contains(found.Script, want) {
+			t.Errorf("got %v, want %q", found, want)
 		}
 	}
 }
