@@ -21,8 +21,8 @@ type input struct {
 	undone []plan.Undone
 }
 
-// bugs are mistakes that authors of controllers make. Each hides a fact from the planner, as if the
-// planner did not look at it. To see a test find one:
+// bugs are mistakes that authors of controllers make. Each changes the input of the planner, as if
+// the planner misread it. To see a test find one:
 //
 //	go test ./examples/propertytest -run 'TestStates$' -bug counts-failed-pods
 var bugs = map[string]func(*input){
@@ -33,6 +33,11 @@ var bugs = map[string]func(*input){
 			owner.UID = in.rc.UID
 		}
 	}),
+	"one-pod-too-many": func(in *input) {
+		if in.rc = in.rc.DeepCopy(); in.rc.Spec.Replicas != nil && *in.rc.Spec.Replicas > 0 {
+			*in.rc.Spec.Replicas++
+		}
+	},
 	"takes-zero-for-unset": func(in *input) {
 		if in.rc = in.rc.DeepCopy(); in.rc.Spec.Replicas != nil && *in.rc.Spec.Replicas == 0 {
 			in.rc.Spec.Replicas = nil
@@ -66,11 +71,11 @@ func init() {
 	})
 }
 
-// A test that cannot fail proves nothing. The model checker finds these two bugs. The other bugs
-// need objects that the small cluster lacks, so TestPlanner and FuzzPlanner find them.
+// A test that cannot fail proves nothing. The model checker finds these three bugs. The other
+// bugs need objects that the small cluster lacks, so TestPlanner and FuzzPlanner find them.
 func TestBugsAreFound(t *testing.T) {
 	defer func(planted func(*input)) { bug = planted }(bug)
-	for _, name := range []string{"counts-failed-pods", "counts-terminating-pods"} {
+	for _, name := range []string{"counts-failed-pods", "counts-terminating-pods", "one-pod-too-many"} {
 		bug = bugs[name]
 		if report, found := plantest.Explore(scope(1), 100_000); found == nil {
 			t.Errorf("%s is not found in %s", name, report)

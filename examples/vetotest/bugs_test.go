@@ -18,6 +18,11 @@ func TestMutants(t *testing.T) {
 	for name, plantBug := range map[string]func(*statefulset.Application){
 		"has no Veto":  func(app *statefulset.Application) { app.Veto = nil },
 		"has no Facts": func(app *statefulset.Application) { app.Facts = nil },
+		"takes no pod for behind": func(app *statefulset.Application) {
+			app.Facts = func(pod *corev1.Pod) statefulset.PodFacts {
+				return statefulset.PodFacts{Behind: pod.Labels["state"] == "lagging"}
+			}
+		},
 		"forgets the pods that are down": func(app *statefulset.Application) {
 			veto := app.Veto
 			app.Veto = func(pod *corev1.Pod, _ []*corev1.Pod) string { return veto(pod, nil) }
