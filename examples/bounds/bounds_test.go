@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -72,6 +73,12 @@ func TestBounds(t *testing.T) {
 		if !status().Done {
 			t.Fatalf("the rollout is not complete after a day: %+v", status())
 		}
+
+		// The status is also Done if the wrapper shows the planner a wrong image or size.
+		ready, _ := pods(h)
+		if updated := slices.DeleteFunc(ready, lacksImage("web:3")); len(updated) != replicas {
+			t.Fatalf("the rollout ends with %d updated pods", len(updated))
+		}
 	})
 }
 
@@ -110,6 +117,12 @@ func pods(h *local.Host) (ready, starting []*corev1.Pod) {
 		}
 	}
 	return ready, starting
+}
+
+// lacksImage lets a wrapper add a sidecar, or put a registry before the image.
+func lacksImage(image string) func(*corev1.Pod) bool {
+	hasImage := func(c corev1.Container) bool { return strings.HasSuffix(c.Image, image) }
+	return func(pod *corev1.Pod) bool { return !slices.ContainsFunc(pod.Spec.Containers, hasImage) }
 }
 
 // advance acts as the kubelet. A pending pod begins to run, and a running pod becomes ready.

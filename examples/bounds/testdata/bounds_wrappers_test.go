@@ -18,7 +18,7 @@ func yourWrapper(kind workloads.Kind) workloads.Kind {
 	})
 }
 
-// changes edit the copies that the planner gets. All but the first two are mutants.
+// changes edit the copies that the planner gets. All but the first three are mutants.
 var changes = map[string]func(d *appsv1.Deployment, sets, pods []plan.Object){
 	"rounded-down": func(d *appsv1.Deployment, _, _ []plan.Object) {
 		toNumber(d.Spec.Strategy.RollingUpdate.MaxUnavailable, d, roundDown)
@@ -28,6 +28,11 @@ var changes = map[string]func(d *appsv1.Deployment, sets, pods []plan.Object){
 			return len(pod.Status.Conditions) > 0 && pod.Status.Conditions[0].Status == "True"
 		})
 	},
+	"sidecar-and-mirror": func(d *appsv1.Deployment, _, _ []plan.Object) {
+		spec := &d.Spec.Template.Spec
+		spec.Containers[0].Image = "mirror.example.com/" + spec.Containers[0].Image
+		spec.Containers = append([]corev1.Container{{Name: "proxy", Image: "proxy:1"}}, spec.Containers...)
+	},
 	"rounded-up": func(d *appsv1.Deployment, _, _ []plan.Object) {
 		toNumber(d.Spec.Strategy.RollingUpdate.MaxUnavailable, d, roundUp)
 	},
@@ -36,6 +41,9 @@ var changes = map[string]func(d *appsv1.Deployment, sets, pods []plan.Object){
 	},
 	"one-more-pod": func(d *appsv1.Deployment, _, _ []plan.Object) {
 		d.Spec.Strategy.RollingUpdate.MaxSurge.IntVal++
+	},
+	"old-image": func(d *appsv1.Deployment, _, _ []plan.Object) {
+		d.Spec.Template.Spec.Containers[0].Image = "web:1"
 	},
 }
 
