@@ -28,8 +28,9 @@ const (
 func (w *Workload) backOff(undone, earlier, fresh, repeated []plan.Undone) time.Duration {
 	// An action that is refused for the first time must not inherit the long backoff of a lasting
 	// refusal. If an earlier refusal is not repeated, the planner may only be trying the same
-	// refused objects one after the other, and the backoff has to stay.
-	if len(fresh) > 0 && len(repeated) == len(earlier) {
+	// refused objects one after the other, and the backoff has to stay. It also stays if no earlier
+	// refusal is known, as after a round that had only a conflict.
+	if len(fresh) > 0 && len(earlier) > 0 && len(repeated) == len(earlier) {
 		w.RefusedRounds = min(w.RefusedRounds, roundsUntilMaxDelay)
 	}
 	// Rereads have their own backoff. Otherwise a long series of refusals for another object would

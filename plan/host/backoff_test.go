@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubeplan/kubeplan/plan"
@@ -122,6 +123,24 @@ func TestRefusalsOfOneRoundAreNoSeries(t *testing.T) {
 			t.Fatalf("after refusals of %s, the next attempt takes %s", lasted, delay)
 		}
 		lasted += delay
+	}
+}
+
+// A quota answers with a conflict if two clients change its usage. The host then forgets all
+// refusals, but the backoff stays. Otherwise a workload with many objects would never back off.
+func TestConflictDoesNotRestartTheBackoff(t *testing.T) {
+	w := &host.Workload{}
+	for range 30 {
+		refusedRound(t, w, "lasting")
+	}
+	s := newServer()
+	s.fail = func(plan.Action) (error, bool) {
+		return apierrors.NewConflict(corev1.Resource("resourcequotas"), "pods", errors.New("modified")), false
+	}
+	reconcile(t, w, s, create("a"))
+	refusedRound(t, w, "lasting")
+	if delay := refusedRound(t, w, "lasting"); delay != 1000*time.Second {
+		t.Errorf("the delay after a conflict is %s", delay)
 	}
 }
 
