@@ -17,9 +17,9 @@ const (
 	// roundsUntilMaxDelay is the number of refused rounds after which the backoff reaches
 	// maxDelayAfterNewRefusal.
 	roundsUntilMaxDelay = 11
-	// seriesLength is the number of shortened delays that count as one round. Together they take half
-	// of the longest backoff, so they are as good as waiting for any delay that can still double. If
-	// they never counted, a DaemonSet with 300 refused pods would hardly back off for three hours.
+	// seriesLength is the number of shortened delays that count as one round. Together they take
+	// 500 s, and no round adds more than that to the backoff. If they never counted, a DaemonSet
+	// with 300 refused pods would hardly back off for three hours.
 	seriesLength = 100
 )
 
@@ -52,9 +52,9 @@ func (w *Workload) backOff(undone, earlier, fresh, repeated []plan.Undone) time.
 	return w.delay(*rounds)
 }
 
-// endsSeries reports whether the planner has tried a further seriesLength objects, one in each round.
-// If a round has several refusals, the number of earlier refusals does not show how much time has
-// passed.
+// endsSeries reports whether the planner has tried a further seriesLength objects, one in each
+// round. If a round has several refusals, the number of earlier refusals does not show how much
+// time has passed.
 func endsSeries(earlier, undone []plan.Undone) bool {
 	return (len(earlier)+1)%seriesLength == 0 && len(generic.Filter(undone, isRefusal)) == 1
 }

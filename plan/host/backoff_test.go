@@ -47,7 +47,7 @@ func refuseAll(t *testing.T, crowd crowd, size int32, refusal func(plan.Ref) err
 	return requests
 }
 
-// If refusals have lasted for a time T, the next attempt comes within T plus 5 s. And after its first
+// If refusals have lasted for a time T, the next delay is at most T plus 5 s. And after its first
 // 20 requests, a workload sends at most one refused request in 5 s.
 func TestNextAttemptComesSoonButNotOften(t *testing.T) {
 	const duration = time.Hour
