@@ -13,8 +13,8 @@ import (
 // clock, so it counts each round that fails, also one that an event has caused. If a quota admits
 // nine of ten pods, the events of those nine would delay the tenth pod by minutes.
 //
-// Each counter of [host.Workload] has its own delay. Otherwise the short delay after a conflict would
-// count as the long delay after a refusal.
+// Each counter of [host.Workload] has its own delay. Otherwise the short delay after a conflict
+// would count as the long delay after a refusal.
 type backoff struct {
 	refused, reread delay
 }
@@ -25,10 +25,10 @@ type delay struct {
 	end    time.Time
 }
 
-// discountEarlyRound is called after each round, with its Retry and its refusals. If the round came
-// before the end of the delay, it takes back what the round has added to the counters of w. It
+// correctForEarlyRound is called after each round, with its Retry and its refusals. If the round
+// came before the end of the delay, it takes back what the round has added to the counters of w. It
 // returns the corrected Retry.
-func (b *backoff) discountEarlyRound(now time.Time, w *host.Workload, retry time.Duration, refusals []refusal) time.Duration {
+func (b *backoff) correctForEarlyRound(now time.Time, w *host.Workload, retry time.Duration, refusals []refusal) time.Duration {
 	if retry == 0 {
 		return 0
 	}
@@ -41,9 +41,9 @@ func (b *backoff) discountEarlyRound(now time.Time, w *host.Workload, retry time
 		return retry
 	}
 
-	// An early round never postpones the end. It can bring the end forward, since the backoff begins
-	// anew after a success or a new refusal. But if the host has not counted the round, the host has
-	// only shortened the delay to try another object, and the full delay has yet to pass.
+	// An early round never postpones the end. It can make the end earlier, since the backoff begins
+	// anew after a success or a new refusal. An unchanged counter means that the host has only
+	// shortened the delay to try another object. The end then stays.
 	if *rounds != current.rounds {
 		*rounds = min(*rounds, current.rounds)
 		*current = delay{rounds: *rounds, end: plan.Earliest(current.end, now.Add(retry))}

@@ -30,8 +30,8 @@ var (
 	errConflict = apierrors.NewConflict(corev1.Resource("resourcequotas"), "pods", errors.New("the object has been modified"))
 )
 
-// refusedWidget is a custom resource whose pods are refused. It runs under synctest, so no test waits.
-// The answer of each round replaces the time of the next one, as in a priority queue.
+// refusedWidget is a custom resource whose pods are refused. It runs under synctest, so no test
+// waits. The answer of each round replaces the time of the next one, as in a priority queue.
 type refusedWidget struct {
 	t          *testing.T
 	reconciler *controllers.Reconciler
