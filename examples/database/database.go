@@ -27,9 +27,11 @@ A plain restart can wipe a disk again, or give a pod the wrong disk. Instead:
   2. In the manifest of each volume, set persistentVolumeReclaimPolicy to Retain. Let claimRef
      name the claim whose data the disk has now. Name each claim only once.
   3. If any binding between a claim and a disk may have changed since that save, drop the tables
-     kubeplan_objects and kubeplan_store. That loses the objects that have no manifest.
+     kubeplan_objects and kubeplan_store. That loses the objects that have no manifest, and the
+     next host needs a role that may create tables.
   4. Start one host, and let it apply the manifests before it calls Settle or Reclaim.
-  5. If a pod then waits for the data of an earlier claim, repeat these steps, and drop the tables`)
+  5. If a pod then waits for the data of an earlier claim, begin again with step 1. This time,
+     drop the tables in step 3`)
 
 // Database keeps the store of a local host in SQL, with one row for each object. Other programs may
 // read the rows, which include Secrets. Only one program may run a host on them: the database is no

@@ -42,10 +42,10 @@
 // disks. Starting anew also helps if a pod waits for the data of an earlier claim.
 //
 // A supervisor restarts a host without these steps. So fail over only to a synchronous replica, or
-// always have the reclaim policy Retain and a claimRef in the manifest of each volume. Each
+// always have the reclaim policy Retain and a claimRef in the manifest of each volume. These fields
+// prevent a wipe, but a claim that you have moved during the lag returns to its old disk. Each
 // StatefulSet then needs whenScaled: Retain, or a pod waits for its disk after a scale-down and a
-// scale-up. These fields prevent a wipe, but a claim that you have moved during the lag returns to
-// its old disk. A failover can still end the host, even with a synchronous replica.
+// scale-up. A failover can still end the host, even with a synchronous replica.
 //
 // # Start anew
 //
