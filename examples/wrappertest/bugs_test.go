@@ -68,7 +68,7 @@ func alwaysSurges(maxSurge string) wrapper {
 
 // pausesBetween is pauseAtNight with other hours. Its Wake agrees with them.
 func pausesBetween(dusk, dawn int) wrapper {
-	return withBug(switchedOff, func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+	pauses := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 		d, now := workload.(*appsv1.Deployment).DeepCopy(), observed.Now.UTC()
 		d.Spec.Paused = d.Spec.Paused || now.Hour() >= dusk || now.Hour() < dawn
 		until := now.Truncate(time.Hour).Add(time.Hour)
@@ -78,7 +78,8 @@ func pausesBetween(dusk, dawn int) wrapper {
 		result, err := planner(d, observed)
 		result.Wake = plan.Earliest(result.Wake, until)
 		return result, err
-	})
+	}
+	return withBug(switchedOff, pauses)
 }
 
 // withBugBefore returns a wrapper that does something else to its own input.
