@@ -44,3 +44,22 @@ func (s *script) end(problem error) string {
 	}
 	return strings.Join(s.lines, "\n")
 }
+
+// String is the history as a script.
+func (h *history) String() string {
+	told := startScript(h.snapshot(h.first))
+	if h.isDrawn {
+		told = &script{lines: []string{h.snapshot(h.first).GoString()}}
+	}
+	const repeating = 6 // so many steps at the end show what repeats
+	isEndless := h.hasNoRest() || h.problem == errOutOfTime
+	for i, s := range h.steps {
+		isOmitted := isEndless && i >= h.played+repeating && i < len(h.steps)-repeating
+		if !isOmitted {
+			told.step(s.text, s.log)
+		} else if i == h.played+repeating {
+			told.omit(len(h.steps) - repeating - i)
+		}
+	}
+	return scriptTitle + "\n" + told.end(h.problem)
+}

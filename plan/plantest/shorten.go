@@ -96,8 +96,7 @@ func (h *history) size() []int {
 
 // replay takes the steps that are possible from the first state, and then settles.
 func (h *history) replay(steps []step, settleSteps int) *history {
-	again := &history{model: h.model, first: h.first, at: h.first}
-	again.checkState()
+	again := newHistory(h.model, h.first)
 	nextPossible := func(events []event) int {
 		found := -1
 		for ; found < 0 && len(steps) > 0; steps = steps[1:] {
