@@ -20,8 +20,12 @@ func (s Subject) withHoldPrecondition() Subject {
 		}
 		return func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 			shown := workload // a wrapper may set the policy in an annotation
+			ofHost := observed.Intercept
 			observed.Intercept = func(workload plan.Object, observed workloads.Observed, next planFunc) (workloads.Result, error) {
 				shown = workload
+				if ofHost != nil {
+					return ofHost(workload, observed, next)
+				}
 				return next(workload, observed)
 			}
 			result, err := kind.Plan(workload, observed)

@@ -134,8 +134,9 @@ func TestEachFieldIsUsed(t *testing.T) {
 			s.Finish = true
 			forbid(s, func(at plantest.Snapshot) bool { return len(at.List("Pod")) > 2 })
 		}, played},
-		"Calendar": {func(s *scope) { // without a tick, no pod becomes available
+		"Calendar": {func(s *scope) { // without a tick, no pod of a user's planner becomes available
 			withMinReadySeconds(s)
+			s.Subject = plannertest.Mutated(s.Subject, asOwnPlanner)
 			s.Calendar = true
 		}, played},
 		"Record": {func(s *scope) {

@@ -3,10 +3,30 @@ package plantest
 import (
 	"slices"
 	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+
+	"github.com/kubeplan/kubeplan/plan"
+	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
+// timer is when an idle host wants to plan a workload again.
+type timer struct {
+	host     int // the index in model.kinds
+	workload plan.Object
+	wake     time.Time
+}
+
+// firstWake is zero if there is no timer.
+func firstWake(timers []timer) (wake time.Time) {
+	for _, t := range timers {
+		wake = plan.Earliest(wake, t.wake)
+	}
+	return wake
+}
+
 // clock moves to the next wake-up once nothing else is due.
-func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
+func (m *model) clock(at state, timers []timer, due bool) (events []event) {
 	moves := func(sort string, to time.Time, cost Budget) event {
 		return event{sort, sort + " for " + to.Sub(at.now).String(), cost, func() (state, []logged, error) {
 			next := at
@@ -14,6 +34,7 @@ func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
 			return next, nil, nil
 		}}
 	}
+	wake := firstWake(timers)
 	if slices.Contains(m.Faults, Outage) {
 		events = append(events, moves("fault: nothing happens", at.now.Add(30*time.Minute), Budget{Faults: 1}))
 	}
@@ -22,7 +43,7 @@ func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
 	}
 	switch {
 	case wake.IsZero():
-	case due || m.Calendar && !m.awaitsFiniteTimer(at):
+	case due || m.Calendar && !m.awaitsFiniteTimer(at, timers):
 		events = append(events, moves("the clock runs", wake, Budget{Ticks: 1}))
 	default:
 		events = append(events, moves("the clock runs", wake, Budget{}))
@@ -31,12 +52,43 @@ func (m *model) clock(at state, wake time.Time, due bool) (events []event) {
 }
 
 // awaitsFiniteTimer reports whether the clock may move for free in spite of Calendar. Otherwise a
-// history of a wrapper without ticks would end in a back-off.
-func (m *model) awaitsFiniteTimer(at state) bool {
-	now := m.snapshot(at)
-	if m.wrapped == nil || now.Workload == nil {
+// history without ticks would end in a back-off, or before a pod is available.
+func (m *model) awaitsFiniteTimer(at state, timers []timer) bool {
+	isFinite := func(t timer) bool {
+		// The next run may come before a Job expires, and then there is always a Job that waits.
+		job, isJob := t.workload.(*batchv1.Job)
+		expiresLater := t.host > 0 && isJob && hasFinished(job) && t.wake.After(firstWake(timers))
+		return !expiresLater && m.builtInPlannerWaits(at, t)
+	}
+	if m.snapshot(at).Workload == nil || !slices.ContainsFunc(timers, isFinite) {
 		return false
 	}
-	now.Memory = at.hosts[0].workloads[now.Workload.GetUID()].Memory
-	return m.wrapped.plannerHasFiniteTimer(now)
+	if !mayRenewTimers(m.planner(m.Policy)) && !slices.ContainsFunc(m.Beside, mayRenewTimers) {
+		return true
+	}
+	// The timers may never end, so the clock stops once the history may end. DrawHistory needs no Goal.
+	return m.Goal != nil && m.checkGoal(at) != nil
 }
+
+// builtInPlannerWaits reports whether a built-in planner waits for a time, such as the end of a
+// back-off. The timer of the host does not show that, since it may be that of a wrapper.
+func (m *model) builtInPlannerWaits(at state, t timer) (waits bool) {
+	now := m.snapshot(at)
+	now.Workload, now.Memory = t.workload, at.hosts[t.host].workloads[t.workload.GetUID()].Memory
+	if t.host == 0 && m.wrapped != nil && !mayRenewTimers(m.planner(m.Policy)) {
+		return m.wrapped.plannerWaits(now) // this also works if a wrapper drops Intercept
+	}
+	observed := now.observed()
+	observed.Intercept = func(workload plan.Object, observed workloads.Observed, next planFunc) (workloads.Result, error) {
+		result, err := next(workload, observed)
+		_, isCronJob := workload.(*batchv1.CronJob)
+		waits = waits || !isCronJob && !result.Wake.IsZero()
+		return result, err
+	}
+	_, _ = guarded(m.kinds[t.host])(t.workload, observed) // the turn of the host reports an error
+	return waits
+}
+
+// mayRenewTimers reports whether a planner may start a new timer whenever one ends, for example with
+// a new Job.
+func mayRenewTimers(kind workloads.Kind) bool { return !kind.IsBuiltIn() || kind.Name == "CronJob" }

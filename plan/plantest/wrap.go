@@ -191,6 +191,14 @@ func (w wrapped) mayIdle(at Snapshot) bool {
 	return !w.planThrough(at, withoutWake).Wake.IsZero()
 }
 
+// planner returns the Kind behind each [Wrap].
+func (s Subject) planner(policy any) workloads.Kind {
+	if s.wrapped != nil {
+		return s.wrapped.planner(policy)
+	}
+	return s.Kind(policy)
+}
+
 // plannerRefuses reports whether an entry of Invalid is that of the planner, and not of a wrapper.
 func (w wrapped) plannerRefuses(mistake string) bool {
 	if inner := w.Subject.wrapped; inner != nil {
@@ -205,14 +213,10 @@ func (w wrapped) plannerHasWork(at Snapshot) bool {
 	return !result.Empty()
 }
 
-// plannerHasFiniteTimer reports whether the planner waits for a time, such as the end of a
-// back-off. The timers of a CronJob never end, and those of another planner may not.
-func (w wrapped) plannerHasFiniteTimer(at Snapshot) bool {
+// plannerWaits reports whether the planner waits for a time, for what the wrapper shows it.
+func (w wrapped) plannerWaits(at Snapshot) bool {
 	if inner := w.Subject.wrapped; inner != nil { // the planner is wrapped twice
-		return inner.plannerHasFiniteTimer(w.shown(at))
-	}
-	if kind := w.Kind(at.Policy); !kind.IsBuiltIn() || kind.Name == "CronJob" {
-		return false
+		return inner.plannerWaits(w.shown(at))
 	}
 	result, _ := w.Plan(w.shown(at))
 	return !result.Wake.IsZero()
