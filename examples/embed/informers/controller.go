@@ -18,6 +18,14 @@ import (
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
 
+// maxRetryDelay limits the backoff. Package host doubles the delay after each round that fails, and
+// wake causes a round for each event of any child. Without the limit, a few unrelated pods could
+// raise the delay of a refused workload to 1000 s, and no event says when the refusal has ended.
+//
+// The price is at least one refused request a minute for each blocked workload. The limit also cuts
+// a longer Retry-After of the API server short, as each event does.
+const maxRetryDelay = time.Minute
+
 // controller plans the workloads of one kind, one at a time.
 type controller struct {
 	kind   workloads.Kind
@@ -141,7 +149,7 @@ func (c *controller) reconcile(ctx context.Context, ref plan.Ref) {
 		api.Record(plan.Warning("Invalid", "%s", err))
 		c.queue.AddAfter(ref, time.Minute)
 	case round.Retry > 0 || !round.Planned:
-		c.queue.AddAfter(ref, cmp.Or(round.Retry, time.Second))
+		c.queue.AddAfter(ref, min(cmp.Or(round.Retry, time.Second), maxRetryDelay))
 	}
 	if !round.Plan.Wake.IsZero() {
 		c.queue.AddAfter(ref, time.Until(round.Plan.Wake))

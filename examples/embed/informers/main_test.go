@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -11,11 +12,14 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/informers"
@@ -23,6 +27,8 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubeplan/kubeplan/internal/faulttest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -152,6 +158,72 @@ func TestLeaseRequestHangs(t *testing.T) {
 	if !hasLed {
 		t.Errorf("the candidate does not lead after %d requests", requests.Load())
 	}
+}
+
+// Each event of a pod causes a round for all workloads, and each refused round doubles the backoff.
+// After twenty events, package host asks for a delay of 1000 s.
+func TestRefusedPodIsTriedAgainWithinAMinute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var attempts atomic.Int32
+		c := runRefusedReplicaSet(t, &attempts)
+		for i := range 20 {
+			time.Sleep(time.Second)
+			c.wake(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: fmt.Sprint("neighbor-", i)}})
+		}
+		synctest.Wait()
+		if got := attempts.Swap(0); got < 20 {
+			t.Fatalf("%d attempts after 20 events, so the backoff has not reached its maximum", got)
+		}
+
+		// The queue still has a short timer from an earlier round. So check more than one minute.
+		for minute := 1; minute <= 30; minute++ {
+			time.Sleep(time.Minute)
+			synctest.Wait()
+			if got := attempts.Swap(0); got != 1 {
+				t.Fatalf("%d attempts in minute %d after the last event, want 1", got, minute)
+			}
+		}
+	})
+}
+
+// runRefusedReplicaSet runs the controller of a ReplicaSet, and counts the attempts to create its
+// pod. The fake client refuses them all. No informer runs, so the client fills the view itself.
+func runRefusedReplicaSet(t *testing.T, attempts *atomic.Int32) *controller {
+	kind, _ := workloads.Find("replicasets")
+	api := server{events: &record.FakeRecorder{}}
+	all, err := newControllers([]workloads.Kind{kind}, informers.NewSharedInformerFactory(nil, 0), api)
+	succeed(t, err)
+	c := all["ReplicaSet"]
+
+	labels := map[string]string{"app": "web"}
+	set := &appsv1.ReplicaSet{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web", UID: "1"},
+		Spec: appsv1.ReplicaSetSpec{
+			Selector: &metav1.LabelSelector{MatchLabels: labels},
+			Template: corev1.PodTemplateSpec{
+				ObjectMeta: metav1.ObjectMeta{Labels: labels},
+				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "server:1"}}},
+			},
+		},
+	}
+	refuse := func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+		attempts.Add(1)
+		return apierrors.NewForbidden(corev1.Resource("pods"), "", errors.New(`serviceaccount "web" not found`))
+	}
+	patchStatus := func(ctx context.Context, store client.Client, _ string, obj client.Object,
+		patch client.Patch, options ...client.SubResourcePatchOption) error {
+		if err := store.Status().Patch(ctx, obj, patch, options...); err != nil {
+			return err
+		}
+		return c.view["ReplicaSet"].Update(obj)
+	}
+	c.server.client = fake.NewClientBuilder().WithObjects(set).
+		WithInterceptorFuncs(interceptor.Funcs{Create: refuse, SubResourcePatch: patchStatus}).Build()
+
+	succeed(t, c.view["ReplicaSet"].Add(set))
+	c.wake(set)
+	go c.run(t.Context())
+	return c
 }
 
 func TestMistakesInAKind(t *testing.T) {
