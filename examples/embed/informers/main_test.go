@@ -22,6 +22,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/features"
+	featurestesting "k8s.io/client-go/features/testing"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -224,6 +226,22 @@ func runRefusedReplicaSet(t *testing.T, attempts *atomic.Int32) *controller {
 	c.wake(set)
 	go c.run(t.Context())
 	return c
+}
+
+// Without this feature, the program would hold the Lease, and stop planning after its first write.
+func TestAtomicFIFOIsRequired(t *testing.T) {
+	featurestesting.SetFeatureDuringTest(t, features.AtomicFIFO, false)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	api := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
+		t.Errorf("the program has started, and requests %s", request.URL.Path)
+		cancel()
+	}))
+	defer api.Close()
+	err := run(ctx, &rest.Config{Host: api.URL}, "default", workloads.All()...)
+	if want := "do not set KUBE_FEATURE_AtomicFIFO=false"; !strings.Contains(fmt.Sprint(err), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
 }
 
 func TestMistakesInAKind(t *testing.T) {
