@@ -17,9 +17,12 @@ const (
 	// roundsUntilMaxDelay is the number of refused rounds after which the backoff reaches
 	// maxDelayAfterNewRefusal.
 	roundsUntilMaxDelay = 11
-	// seriesLength is the number of shortened delays that count as one round. Together they take
-	// 500 s, and no round adds more than that to the backoff. If they never counted, a DaemonSet
-	// with 300 refused pods would hardly back off for three hours.
+	// seriesLength is the number of shortened delays after which the backoff doubles once. A single
+	// shortened delay does not double the backoff. But a workload with hundreds of refused pods has
+	// hardly any other delays, so its backoff would grow very slowly.
+	//
+	// 100 delays of 5 s take 500 s, and one doubling adds at most 500 s to the backoff. So the
+	// backoff does not grow faster than time passes, as Round.Retry promises.
 	seriesLength = 100
 )
 
