@@ -28,6 +28,9 @@ type delay struct {
 // correctForEarlyRound is called after each round, with its Retry and its refusals. If the round
 // came before the end of the delay, it takes back what the round has added to the counters of w. It
 // returns the corrected Retry.
+//
+// The corrected Retry is at least the Retry-After of a refusal. But the default queue keeps the
+// earlier of two timers, so the timer of the previous round can cut that delay short.
 func (b *backoff) correctForEarlyRound(now time.Time, w *host.Workload, retry time.Duration, refusals []refusal) time.Duration {
 	if retry == 0 {
 		return 0
@@ -41,9 +44,13 @@ func (b *backoff) correctForEarlyRound(now time.Time, w *host.Workload, retry ti
 		return retry
 	}
 
-	// An early round never postpones the end. It can make the end earlier, since the backoff begins
-	// anew after a success or a new refusal. An unchanged counter means that the host has only
-	// shortened the delay to try another object. The end then stays.
+	// This round is early, so it must neither raise the counter nor postpone the end of the delay.
+	// It may lower the counter and end the delay sooner, because package host restarts the backoff
+	// after a success or a new refusal.
+	//
+	// Package host leaves the counter unchanged when it shortens one delay, so that the planner can
+	// try another object. The end must then stay. Otherwise the backoff would double after that
+	// short delay.
 	if *rounds != current.rounds {
 		*rounds = min(*rounds, current.rounds)
 		*current = delay{rounds: *rounds, end: plan.Earliest(current.end, now.Add(retry))}

@@ -208,6 +208,8 @@ func TestShortBackoffBesideALongOne(t *testing.T) {
 	}
 }
 
+// This checks only the delay that Reconcile asks for. The default queue also keeps the timer of the
+// first round, so the next round would come after 10 s.
 func TestEarlyRoundKeepsRetryAfter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newRefusedWidget(t, "ReplicaSet", 1, apierrors.NewTooManyRequests("busy", 30))
