@@ -25,6 +25,18 @@ func eventIndexes(events []event) []int {
 	return indexes
 }
 
+// without never chooses an event of a sort.
+func without(sort string, choose chooser) chooser {
+	return func(events []event) int {
+		allowed := slices.DeleteFunc(eventIndexes(events), func(i int) bool { return events[i].sort == sort })
+		if len(allowed) == 0 {
+			return -1
+		}
+		others := slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.sort == sort })
+		return allowed[choose(others)]
+	}
+}
+
 // swarm chooses the events of one history, with preferences that differ from history to history
 // (swarm testing). If all events were equally likely, the many possible faults would use up the
 // budget before a pod is ready. The weights are integers, because rounding differs between
@@ -85,6 +97,10 @@ func chooseGroup[K comparable](random *rand.Rand, indexes []int, groupOf func(in
 		groups[group] = append(groups[group], i)
 	}
 	return groups[chosen]
+}
+
+func drawRandom(t *rapid.T) *rand.Rand {
+	return randomOf(rapid.SliceOfN(rapid.Uint64(), 3, 3).Draw(t, "seeds"))
 }
 
 // randomOf depends on all numbers. The fuzzer and rapid both prefer a few small ones.

@@ -12,11 +12,12 @@ var CheckEffects = Scope.checkEffects
 // NoteOnMissedEdits is the line that Check logs.
 var NoteOnMissedEdits = Scope.noteOnMissedEdits
 
-// CheckHistoriesUntimed is CheckHistories with an output that does not depend on the clock. It
-// shortens a history to the end. Rapid would need minutes for that, so it shrinks nothing.
+// CheckHistoriesUntimed is the random part of CheckHistories, with an output that does not depend
+// on the clock. It shortens a history to the end. Rapid would need minutes for that, so it shrinks
+// nothing.
 func CheckHistoriesUntimed(t *testing.T, s Scope) {
 	if err := flag.Set("rapid.shrinktime", "0s"); err != nil {
 		t.Fatal(err)
 	}
-	s.checkHistories(t, func(*testing.T) time.Duration { return time.Hour })
+	s.checkRandomHistories(t, nil, func(*testing.T) time.Duration { return time.Hour })
 }

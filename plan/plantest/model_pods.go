@@ -13,6 +13,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan/sim/apiserver"
 )
 
+const podSucceeds = "pod succeeds"
+
 // pods are what happens to pods: by themselves, and by faults.
 func (m *model) pods(at state) (events []event) {
 	for _, obj := range at.server.List("Pod", "") {
@@ -67,7 +69,7 @@ func (m *model) pods(at state) (events []event) {
 				_, _ = server.Delete(at.now, plan.RefTo(pod), metav1.DeleteOptions{})
 			})
 		case m.Finish && isReady(pod):
-			becomes("pod succeeds", Budget{}, exits(corev1.PodSucceeded))
+			becomes(podSucceeds, Budget{}, exits(corev1.PodSucceeded))
 		}
 		if pod.DeletionTimestamp != nil {
 			continue

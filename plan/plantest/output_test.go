@@ -128,6 +128,18 @@ var failing = map[string]struct {
 		run:  func(t *testing.T) { plantest.CheckHistoriesUntimed(t, withBrokenImage()) },
 		want: []string{showsWait, repeatsRandom},
 	},
+	"a calm history": {
+		run:  func(t *testing.T) { plantest.CheckHistories(t, withLimitOfFive()) },
+		want: []string{needsNoSeed, foldsStart, exceedsFive},
+	},
+	"the end of a calm history": {
+		run:  func(t *testing.T) { plantest.CheckHistories(t, withBugAtTheEnd()) },
+		want: []string{needsNoSeed, foldsStart, `\d+ more steps`, `pod web-0 becomes ready\s+=> this rule never holds`},
+	},
+	"a calm history that does not come to rest": {
+		run:  func(t *testing.T) { plantest.CheckHistories(t, afterAnnotation(neverRests)) },
+		want: []string{needsNoSeed, annotates, `\d+ more steps`, "delete Pod", "does not come to rest"},
+	},
 	"a state that waits": {
 		run:  func(t *testing.T) { plantest.CheckStates(t, withBrokenImage(), 1000) },
 		want: []string{showsWait, repeatsSearch},
@@ -201,7 +213,7 @@ func checkOutput(output string, want []string) error {
 	if lines := strings.Count(output, "\n"); lines > 50 || len(output) > 5000 {
 		errs = append(errs, fmt.Errorf("%d lines and %d bytes do not fit on a screen", lines, len(output)))
 	}
-	for _, needless := range []string{"goroutine ", "[rapid] draw", "fault: ", "lag: ", "$ ", `"metadata":`} {
+	for _, needless := range []string{"goroutine ", "[rapid] draw", "OK, passed", "fault: ", "lag: ", "$ ", `"metadata":`} {
 		if strings.Contains(output, needless) {
 			errs = append(errs, fmt.Errorf("the output has %q", needless))
 		}

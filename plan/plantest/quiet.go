@@ -113,8 +113,7 @@ func (q *quietTest) Log(args ...any)                   { q.Logf("%s", strings.Tr
 
 func (q *quietTest) Logf(format string, args ...any) {
 	q.Helper()
-	verbose := flag.Lookup("rapid.v")
-	if !q.Failed() || verbose != nil && verbose.Value.String() == "true" {
+	if !q.Failed() || isVerbose() {
 		q.T.Logf(format, args...)
 		return
 	}
@@ -122,4 +121,9 @@ func (q *quietTest) Logf(format string, args ...any) {
 	if !strings.HasPrefix(line, "[rapid] draw") && !strings.Contains(q.failure, line) {
 		q.log = append(q.log, line)
 	}
+}
+
+func isVerbose() bool {
+	verbose := flag.Lookup("rapid.v")
+	return verbose != nil && verbose.Value.String() == "true"
 }

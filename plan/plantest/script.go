@@ -29,6 +29,18 @@ func (s *script) step(text string, log []logged) {
 	}
 }
 
+func (s *script) tell(steps []step) {
+	for _, taken := range steps {
+		s.step(taken.text, taken.log)
+	}
+}
+
+// omitStart counts the first steps without telling them.
+func (s *script) omitStart(steps int) {
+	s.steps += steps
+	s.note(fmt.Sprintf("1. to %d. the workload starts, without a fault or an edit", steps))
+}
+
 // omit counts steps without telling them.
 func (s *script) omit(steps int) {
 	s.steps += steps
@@ -51,15 +63,37 @@ func (h *history) String() string {
 	if h.isDrawn {
 		told = &script{lines: []string{h.snapshot(h.first).GoString()}}
 	}
-	const repeating = 6 // so many steps at the end show what repeats
-	isEndless := h.hasNoRest() || h.problem == errOutOfTime
-	for i, s := range h.steps {
-		isOmitted := isEndless && i >= h.played+repeating && i < len(h.steps)-repeating
-		if !isOmitted {
-			told.step(s.text, s.log)
-		} else if i == h.played+repeating {
-			told.omit(len(h.steps) - repeating - i)
+	for from := 0; from < len(h.steps); {
+		if h.steps[from].cost != (Budget{}) {
+			told.tell(h.steps[from : from+1])
+			from++
+			continue
 		}
+		to := from
+		for to < len(h.steps) && h.steps[to].cost == (Budget{}) {
+			to++
+		}
+		h.tellNormalSteps(told, from, to)
+		from = to
 	}
 	return scriptTitle + "\n" + told.end(h.problem)
+}
+
+// tellNormalSteps tells a series of steps that cost no budget. It leaves out those that would hide
+// the failure: the first rollout, and the middle of a series that is long or endless.
+func (h *history) tellNormalSteps(told *script, from, to int) {
+	const shown = 6 // so many steps at the end show what repeats
+	steps, isLast := h.steps[from:to], to == len(h.steps)
+	isEndless := isLast && (h.hasNoRest() || h.problem == errOutOfTime)
+	isFolded := h.beginsCalmly && !isVerbose()
+	switch {
+	case isFolded && from == 0 && len(steps) > shown && !isLast && h.steps[to].cost.Edits > 0:
+		told.omitStart(len(steps))
+	case (isFolded || isEndless) && len(steps) > 3*shown:
+		told.tell(steps[:shown])
+		told.omit(len(steps) - 2*shown)
+		told.tell(steps[len(steps)-shown:])
+	default:
+		told.tell(steps)
+	}
 }

@@ -23,7 +23,7 @@ func (h *history) shorten(limit time.Duration) *history {
 	if s.best == h || !h.hasNoRest() {
 		return s.best
 	}
-	if whole := h.replay(s.best.removable(), maxSettleSteps); whole.problem != nil {
+	if whole := h.replay(s.best.removable(), h.settleLimit()); whole.problem != nil {
 		return whole
 	}
 	return h // the replays were only slow to come to rest

@@ -1,0 +1,184 @@
+package plantest
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/kubeplan/kubeplan/plan"
+)
+
+// A calm history has no fault and no stale cache: the workload of Start runs, and then gets one
+// edit. A random history hardly ever does that, since it spends its budget while the first pods
+// start.
+
+// moments are the states of the calm histories, from which random histories go on.
+type moments []history
+
+const noSeed = "This history has no fault, and needs no seed: each run of this test repeats it."
+
+// checkCalmHistories ends the test if a calm history fails.
+func (s Scope) checkCalmHistories(t testing.TB) moments {
+	t.Helper()
+	var c calm
+	if failed := c.playAll(s); failed != nil {
+		failed = failed.withHint()
+		t.Fatalf("%v\n%s\n%s", failed.problem, noSeed, failed)
+	}
+	return c.moments
+}
+
+// pick returns a history that goes on from a random moment. It allows one fault. Two failed pods
+// can block the scale-down of a StatefulSet, as in Kubernetes, and a Goal that counts pods seldom
+// allows for that.
+func (m moments) pick(random *rand.Rand) *history {
+	h := m[random.IntN(len(m))].fork()
+	h.at.left.Faults = min(h.at.left.Faults, 1)
+	return h
+}
+
+// fork copies a calm history. The copy gets its own planners: a wrapper may have a cache, and in the
+// copy the same generation can have another spec.
+func (h *history) fork() *history {
+	forked := *h
+	forked.model, _ = h.Scope.beginWith(h.snapshot(h.first))
+	forked.beginsCalmly = true
+	forked.steps = slices.Clip(h.steps)
+	return &forked
+}
+
+// calm plays the calm histories of a Scope.
+type calm struct {
+	choose  chooser
+	moments moments
+}
+
+// playAll returns the first history that fails, or nil.
+func (c *calm) playAll(s Scope) (failed *history) {
+	c.choose = newSwarm(randomOf(nil)).choose // the order of the events is the same in each run
+	running := newHistory(s.begin())
+	running.beginsCalmly = true
+	c.run(running)
+	if len(ActivePods(running.snapshot(running.at))) == 0 { // a CronJob waits for its first run
+		running.tick()
+		c.run(running)
+	}
+	if failed := c.finish(running); failed != nil {
+		return failed
+	}
+	return c.playEdits(running)
+}
+
+// playEdits plays each edit once. An edit that would change nothing, such as a rollback, follows
+// the first edit after which it has an effect.
+func (c *calm) playEdits(running *history) (failed *history) {
+	isPlayed := make([]bool, len(running.Edits))
+	for starts := []*history{running}; len(starts) > 0; starts = starts[1:] {
+		for i := range isPlayed {
+			if isPlayed[i] {
+				continue
+			}
+			edited := starts[0].fork()
+			isPlayed[i] = edited.edit(i)
+			if !isPlayed[i] {
+				continue
+			}
+			c.run(edited)
+			if failed := c.finish(edited); failed != nil {
+				return failed
+			}
+			starts = append(starts, edited)
+		}
+	}
+	return nil
+}
+
+// run goes on until the cluster is at rest, but no pod succeeds. So a Job keeps running. If the
+// steps do not end, finish reports that.
+func (c *calm) run(h *history) {
+	left := h.at.left
+	h.at.left = Budget{}
+	for range maxSettleSteps {
+		c.keep(h, left)
+		steps := len(h.steps)
+		h.next(without(podSucceeds, c.choose))
+		if len(h.steps) == steps {
+			break
+		}
+	}
+	h.at.left = left
+}
+
+// finish lets copies of a history end in two ways: at once, and after the next wake-up. An edit may
+// take effect only then, as with the next run of a CronJob.
+func (c *calm) finish(h *history) (failed *history) {
+	atOnce := h.fork()
+	c.settle(atOnce)
+	if atOnce.problem != nil {
+		return atOnce
+	}
+	later := h.fork()
+	hasMoved := later.tick()
+	if !hasMoved { // with Forbid, a CronJob has no wake-up until its run has ended
+		later = atOnce
+		hasMoved = later.tick()
+	}
+	if !hasMoved {
+		return nil
+	}
+	c.run(later)
+	c.settle(later)
+	if later.problem != nil {
+		return later
+	}
+	return nil
+}
+
+func (c *calm) settle(h *history) {
+	left := h.at.left
+	h.settle(func(events []event) int {
+		c.keep(h, left)
+		return c.choose(events)
+	}, h.settleLimit())
+	h.at.left = left
+}
+
+// keep leaves out a cluster that has more pods than the advised size with a full surge. Random
+// updates of so many pods would make a test several times as slow.
+func (c *calm) keep(h *history, left Budget) {
+	if len(h.at.server.List("Pod", "")) <= 2*maxPods {
+		moment := *h
+		moment.at.left = left
+		c.moments = append(c.moments, moment)
+	}
+}
+
+// edit lets an entry of Edits happen to the first object that it changes, and reports whether it
+// has happened.
+func (h *history) edit(index int) bool {
+	targets := func(e Edit) []plan.Object { return e.targets(h.at.server, h.Start[0]) }
+	nth := slices.IndexFunc(targets(h.Edits[index]), h.Edits[index].changes)
+	if nth < 0 {
+		return false
+	}
+	for _, earlier := range h.Edits[:index] { // their events may have the same text
+		nth += len(targets(earlier))
+	}
+	return h.spend(Budget{Edits: 1}, nth)
+}
+
+// tick moves the clock to the next wake-up, and reports whether it has moved.
+func (h *history) tick() bool { return h.spend(Budget{Ticks: 1}, 0) }
+
+// spend lets the nth event with a cost happen, and reports whether the history has changed.
+func (h *history) spend(cost Budget, nth int) bool {
+	steps := len(h.steps)
+	h.next(func(events []event) int {
+		first := slices.IndexFunc(events, func(e event) bool { return e.cost == cost })
+		if first < 0 {
+			return -1
+		}
+		return first + nth
+	})
+	return len(h.steps) > steps || h.problem != nil
+}
