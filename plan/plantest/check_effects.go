@@ -17,8 +17,8 @@ import (
 
 // This file finds the edits and the wrappers that have no effect.
 
-// searchedHistories is four times as many as CheckHistories runs by default. A search ends at its
-// first success, so only a failing test runs them all.
+// searchedHistories is about three times as many as CheckHistories runs by default. A search ends
+// at its first success, so only a failing test runs them all.
 const searchedHistories = 500
 
 var errIdleWrapper = errors.New("the wrapper never changes a plan: add what switches it on to Start, Edits or Draw, " +

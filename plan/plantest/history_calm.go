@@ -37,8 +37,8 @@ func (m moments) pick(random *rand.Rand) *history {
 	return h
 }
 
-// fork copies a calm history. The copy gets its own planners: a wrapper may have a cache, and in the
-// copy the same generation can have another spec.
+// fork copies a calm history. The copy gets its own planners: a wrapper may have a cache, and in
+// the copy the same generation can have another spec.
 func (h *history) fork() *history {
 	forked := *h
 	forked.model, _ = h.Scope.beginWith(h.snapshot(h.first))

@@ -66,7 +66,8 @@ func (m *model) awaitsFiniteTimer(at state, timers []timer) bool {
 	if !mayRenewTimers(m.planner(m.Policy)) && !slices.ContainsFunc(m.Beside, mayRenewTimers) {
 		return true
 	}
-	// The timers may never end, so the clock stops once the history may end. DrawHistory needs no Goal.
+	// The timers may never end, so the clock stops once the history may end. DrawHistory needs no
+	// Goal.
 	return m.Goal != nil && m.checkGoal(at) != nil
 }
 
@@ -89,6 +90,6 @@ func (m *model) builtInPlannerWaits(at state, t timer) (waits bool) {
 	return waits
 }
 
-// mayRenewTimers reports whether a planner may start a new timer whenever one ends, for example with
-// a new Job.
+// mayRenewTimers reports whether a planner may start a new timer whenever one ends, for example
+// with a new Job.
 func mayRenewTimers(kind workloads.Kind) bool { return !kind.IsBuiltIn() || kind.Name == "CronJob" }

@@ -54,6 +54,7 @@ func TestCalendarWaitsForMinReadySeconds(t *testing.T) {
 	deployments := withCalendar(startingWithSpec(plantest.Deployments(), slow))
 	replicaSets := withCalendar(startingWithSpec(plantest.ReplicaSets(), slow))
 
+	own := plannertest.Mutated(plannertest.Mutated(deployments, wakingEvery(3*time.Second)), asOwnPlanner)
 	wrappedBeside := deployments
 	wrappedBeside.Beside = []workloads.Kind{asWrapper(wakingEvery(time.Hour))(deployments.Beside[0])}
 
@@ -65,7 +66,7 @@ func TestCalendarWaitsForMinReadySeconds(t *testing.T) {
 		"no wrapper":                         replicaSets,
 		"a wrapper without Wrap":             plannertest.Mutated(replicaSets, wakingEvery(time.Hour)),
 		"a wrapper in Beside":                wrappedBeside,
-		"the user's planner has ReplicaSets": plannertest.Mutated(plannertest.Mutated(deployments, wakingEvery(3*time.Second)), asOwnPlanner),
+		"the user's planner has ReplicaSets": own,
 	} {
 		t.Run(name, func(t *testing.T) {
 			checkComesToRest(t, plantest.Scope{Subject: subject, Budget: plantest.Budget{Edits: 1}})
