@@ -6,6 +6,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
+	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/workloads"
 )
@@ -54,21 +55,28 @@ func (m *model) clock(at state, timers []timer, due bool) (events []event) {
 // awaitsFiniteTimer reports whether the clock may move for free in spite of Calendar. Otherwise a
 // history without ticks would end in a back-off, or before a pod is available.
 func (m *model) awaitsFiniteTimer(at state, timers []timer) bool {
-	isFinite := func(t timer) bool {
+	if m.snapshot(at).Workload == nil {
+		return false
+	}
+	finite := generic.Filter(timers, func(t timer) bool {
 		// The next run may come before a Job expires, and then there is always a Job that waits.
 		job, isJob := t.workload.(*batchv1.Job)
 		expiresLater := t.host > 0 && isJob && hasFinished(job) && t.wake.After(firstWake(timers))
 		return !expiresLater && m.builtInPlannerWaits(at, t)
-	}
-	if m.snapshot(at).Workload == nil || !slices.ContainsFunc(timers, isFinite) {
-		return false
-	}
-	if !mayRenewTimers(m.planner(m.Policy)) && !slices.ContainsFunc(m.Beside, mayRenewTimers) {
+	})
+	if slices.ContainsFunc(finite, m.isOfBuiltInSubject) {
 		return true
 	}
-	// The timers may never end, so the clock stops once the history may end. DrawHistory needs no
-	// Goal.
-	return m.Goal != nil && m.checkGoal(at) != nil
+	// A CronJob or the user's code may start another such timer whenever one ends, with a new Job or
+	// a new pod. So the clock stops once the history may end. DrawHistory needs no Goal.
+	return len(finite) > 0 && m.Goal != nil && m.checkGoal(at) != nil
+}
+
+// isOfBuiltInSubject reports whether the host of a timer runs the Subject's own planner, and that
+// planner is built in. The timers of a CronJob never end, so they are left out.
+func (m *model) isOfBuiltInSubject(t timer) bool {
+	kind := m.planner(m.Policy)
+	return t.host == 0 && kind.IsBuiltIn() && kind.Name != "CronJob"
 }
 
 // builtInPlannerWaits reports whether a built-in planner waits for a time, such as the end of a
@@ -76,7 +84,7 @@ func (m *model) awaitsFiniteTimer(at state, timers []timer) bool {
 func (m *model) builtInPlannerWaits(at state, t timer) (waits bool) {
 	now := m.snapshot(at)
 	now.Workload, now.Memory = t.workload, at.hosts[t.host].workloads[t.workload.GetUID()].Memory
-	if t.host == 0 && m.wrapped != nil && !mayRenewTimers(m.planner(m.Policy)) {
+	if m.wrapped != nil && m.isOfBuiltInSubject(t) {
 		return m.wrapped.plannerWaits(now) // this also works if a wrapper drops Intercept
 	}
 	observed := now.observed()
@@ -89,7 +97,3 @@ func (m *model) builtInPlannerWaits(at state, t timer) (waits bool) {
 	_, _ = guarded(m.kinds[t.host])(t.workload, observed) // the turn of the host reports an error
 	return waits
 }
-
-// mayRenewTimers reports whether a planner may start a new timer whenever one ends, for example
-// with a new Job.
-func mayRenewTimers(kind workloads.Kind) bool { return !kind.IsBuiltIn() || kind.Name == "CronJob" }

@@ -9,6 +9,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubeplan/kubeplan/internal/plannertest"
 	"github.com/kubeplan/kubeplan/plan"
@@ -123,4 +124,43 @@ func TestTimersOfJobsStartNoEndlessRuns(t *testing.T) {
 			t.Errorf("the missed goal is not reported: %v", found)
 		}
 	})
+}
+
+// recycles replaces each pod as soon as it is available, and so never comes to rest.
+var recycles = plannertest.Spoil(func(_ plan.Object, observed workloads.Observed, r *workloads.Result) {
+	for _, pod := range observed.List("Pod") {
+		isOld := observed.Now.Sub(pod.GetCreationTimestamp().Time) >= time.Minute
+		if isOld && pod.GetDeletionTimestamp() == nil && r.Empty() {
+			r.Actions = append(r.Actions, plan.Delete{Object: plan.RefTo(pod)})
+		}
+	}
+})
+
+// Each new pod starts a timer of its ReplicaSet.
+func TestTimersOfReplicaSetsEndOnceTheGoalHolds(t *testing.T) {
+	withFewerChecks(t, 10)
+	deployments := withCalendar(startingWithSpec(plantest.Deployments(), "replicas: 1, minReadySeconds: 60"))
+	subject := plantest.Wrap(deployments, asWrapper(recycles))
+	subject.Goal = func(at plantest.Snapshot) error {
+		if len(plantest.All[*corev1.Pod](at)) != 1 {
+			return errors.New("there is not one pod")
+		}
+		return nil
+	}
+	checkComesToRest(t, plantest.Scope{Subject: subject, Budget: plantest.Budget{Ticks: 1}})
+}
+
+// The timers of the wrapped planner always end, so they need no Goal that waits for them.
+func TestCalendarWaitsForTheProgressDeadline(t *testing.T) {
+	subject := wrap(withCalendar(startingWithSpec(plantest.Deployments(), "replicas: 1")), wakingEvery(time.Hour))
+	subject.Beside = []workloads.Kind{asWrapper(unchanged)(subject.Beside[0])}
+	subject.Goal = func(plantest.Snapshot) error { return nil }
+	isExceeded := func(c appsv1.DeploymentCondition) bool { return c.Reason == "ProgressDeadlineExceeded" }
+	plantest.CheckStates(t, plantest.Scope{
+		Subject: subject,
+		Defects: map[string]plantest.Defect{"web:1": plantest.NeverReady},
+		Sometimes: map[string]func(plantest.Snapshot) bool{"the deadline is exceeded": func(at plantest.Snapshot) bool {
+			return slices.ContainsFunc(at.Workload.(*appsv1.Deployment).Status.Conditions, isExceeded)
+		}},
+	}, 1000)
 }
