@@ -127,10 +127,13 @@ func TestTimersOfJobsStartNoEndlessRuns(t *testing.T) {
 }
 
 // recycles replaces each pod as soon as it is available, and so never comes to rest.
-var recycles = plannertest.Spoil(func(_ plan.Object, observed workloads.Observed, r *workloads.Result) {
+var recycles = plannertest.Spoil(func(workload plan.Object, observed workloads.Observed, r *workloads.Result) {
+	if workload.(*appsv1.Deployment).Status.AvailableReplicas == 0 || !r.Empty() || len(observed.List("Pod")) != 1 {
+		return
+	}
 	for _, pod := range observed.List("Pod") {
 		isOld := observed.Now.Sub(pod.GetCreationTimestamp().Time) >= time.Minute
-		if isOld && pod.GetDeletionTimestamp() == nil && r.Empty() {
+		if isOld && pod.GetDeletionTimestamp() == nil {
 			r.Actions = append(r.Actions, plan.Delete{Object: plan.RefTo(pod)})
 		}
 	}
