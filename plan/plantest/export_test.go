@@ -12,6 +12,9 @@ var CheckEffects = Scope.checkEffects
 // NoteOnMissedEdits is the line that Check logs.
 var NoteOnMissedEdits = Scope.noteOnMissedEdits
 
+// CheckCalmHistories is the first part of CheckHistories.
+var CheckCalmHistories = Scope.checkCalmHistories
+
 // CheckHistoriesUntimed is the random part of CheckHistories, with an output that does not depend
 // on the clock. It shortens a history to the end. Rapid would need minutes for that, so it shrinks
 // nothing.

@@ -93,19 +93,12 @@ func (c *calm) playEdits(running *history) (failed *history) {
 	return nil
 }
 
-// run goes on until the cluster is at rest, but no pod succeeds. So a Job keeps running. If the
-// steps do not end, finish reports that.
+// run goes on until the cluster is at rest, but no pod succeeds. So a Job keeps running.
 func (c *calm) run(h *history) {
 	left := h.at.left
 	h.at.left = Budget{}
-	for range maxSettleSteps {
-		c.keep(h, left)
-		steps := len(h.steps)
-		h.next(without(podSucceeds, c.choose))
-		if len(h.steps) == steps {
-			break
-		}
-	}
+	h.runUntilRest(c.keeping(h, left, without(podSucceeds, c.choose)), h.settleLimit())
+	c.keep(h, left)
 	h.at.left = left
 }
 
@@ -136,17 +129,22 @@ func (c *calm) finish(h *history) (failed *history) {
 
 func (c *calm) settle(h *history) {
 	left := h.at.left
-	h.settle(func(events []event) int {
-		c.keep(h, left)
-		return c.choose(events)
-	}, h.settleLimit())
+	h.settle(c.keeping(h, left, c.choose), h.settleLimit())
 	h.at.left = left
+}
+
+// keeping keeps the moment before each choice. left is the budget for a history that goes on there.
+func (c *calm) keeping(h *history, left Budget, choose chooser) chooser {
+	return func(events []event) int {
+		c.keep(h, left)
+		return choose(events)
+	}
 }
 
 // keep leaves out a cluster that has more pods than the advised size with a full surge. Random
 // updates of so many pods would make a test several times as slow.
 func (c *calm) keep(h *history, left Budget) {
-	if len(h.at.server.List("Pod", "")) <= 2*maxPods {
+	if h.countPods() <= 2*maxPods {
 		moment := *h
 		moment.at.left = left
 		c.moments = append(c.moments, moment)
@@ -172,13 +170,12 @@ func (h *history) tick() bool { return h.spend(Budget{Ticks: 1}, 0) }
 
 // spend lets the nth event with a cost happen, and reports whether the history has changed.
 func (h *history) spend(cost Budget, nth int) bool {
-	steps := len(h.steps)
-	h.next(func(events []event) int {
+	hasHappened := h.next(func(events []event) int {
 		first := slices.IndexFunc(events, func(e event) bool { return e.cost == cost })
 		if first < 0 {
 			return -1
 		}
 		return first + nth
 	})
-	return len(h.steps) > steps || h.problem != nil
+	return hasHappened || h.problem != nil
 }

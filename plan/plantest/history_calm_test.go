@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"slices"
 	"strconv"
+	"strings"
+	"sync"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -15,6 +17,7 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
+	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -212,3 +215,32 @@ func TestFuzzUpdatesTheRunningWorkload(t *testing.T) {
 	child.Env = append(os.Environ(), "PLANTEST_FAIL=fuzz")
 	checkFailure(t, child, needsNoSeed, foldsStart, exceedsFive)
 }
+
+// With 20 pods, a slow update may take 4,000 steps. Here, each step would be slower than the last.
+func TestUpdateThatKeepsCreatingPodsEndsInTime(t *testing.T) {
+	testsize.SkipIfQuick(t)
+	scope := plantest.Scope{Subject: startingWithSpec(plantest.ReplicaSets(), "replicas: 20"), Budget: plantest.Budget{Edits: 1}}
+	scope.Edits = []plantest.Edit{annotationEdit(plan.Ref{Kind: "ReplicaSet", Name: "web"}, "bug")}
+	scope.Step, scope.Always = nil, func(at plantest.Snapshot) error {
+		if len(at.List("Pod")) > 700 {
+			return errNever
+		}
+		return nil
+	}
+	scope.Subject = plannertest.Mutated(scope.Subject, createsStrayPods)
+	output := &transcript{TB: t}
+	var test sync.WaitGroup
+	test.Go(func() { plantest.CheckCalmHistories(scope, output) })
+	test.Wait()
+	if !strings.Contains(output.text, "does not come to rest") {
+		t.Errorf("got %.200s", output.text)
+	}
+}
+
+var createsStrayPods = plannertest.Spoil(func(workload plan.Object, _ workloads.Observed, r *workloads.Result) {
+	if workload.GetAnnotations()["bug"] != "" {
+		stray := &corev1.Pod{Spec: workloads.Template(workload).Spec}
+		stray.Namespace, stray.GenerateName = workload.GetNamespace(), "stray-"
+		r.Actions = append(r.Actions, plan.Create{Object: stray})
+	}
+})

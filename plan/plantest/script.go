@@ -38,7 +38,7 @@ func (s *script) tell(steps []step) {
 // omitStart counts the first steps without telling them.
 func (s *script) omitStart(steps int) {
 	s.steps += steps
-	s.note(fmt.Sprintf("1. to %d. the workload starts, without a fault or an edit", steps))
+	s.note(fmt.Sprintf("1. to %d. the workload starts, without a fault or an edit (-rapid.v shows these steps)", steps))
 }
 
 // omit counts steps without telling them.
