@@ -1,6 +1,7 @@
 package plantest
 
 import (
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -17,6 +18,13 @@ type moments []history
 
 const noSeed = "This history has no fault, and needs no seed: each run of this test repeats it."
 
+// maxCalmPods is the advised size with a full surge. Whole updates of more pods could make a test
+// ten times as slow.
+const maxCalmPods = 2 * maxPods
+
+// errTooLarge ends a calm history, and is no failure.
+var errTooLarge = errors.New("the cluster has too many pods")
+
 // checkCalmHistories ends the test if a calm history fails.
 func (s Scope) checkCalmHistories(t testing.TB) moments {
 	t.Helper()
@@ -24,6 +32,10 @@ func (s Scope) checkCalmHistories(t testing.TB) moments {
 	if failed := c.playAll(s); failed != nil {
 		failed = failed.withHint()
 		t.Fatalf("%v\n%s\n%s", failed.problem, noSeed, failed)
+	}
+	if c.isIncomplete {
+		t.Logf("the test checks less, because it updates a running workload only in a cluster of at most %d pods: "+
+			"lower the number of pods in Start and Edits", maxCalmPods)
 	}
 	return c.moments
 }
@@ -49,8 +61,9 @@ func (h *history) fork() *history {
 
 // calm plays the calm histories of a Scope.
 type calm struct {
-	choose  chooser
-	moments moments
+	choose       chooser
+	moments      moments
+	isIncomplete bool // a history has ended with errTooLarge
 }
 
 // playAll returns the first history that fails, or nil.
@@ -63,7 +76,8 @@ func (c *calm) playAll(s Scope) (failed *history) {
 		running.tick()
 		c.run(running)
 	}
-	if failed := c.finish(running); failed != nil {
+	failed = c.forgetIfTooLarge(c.finish(running), 0)
+	if failed != nil || running.problem != nil {
 		return failed
 	}
 	return c.playEdits(running)
@@ -83,13 +97,26 @@ func (c *calm) playEdits(running *history) (failed *history) {
 			if !isPlayed[i] {
 				continue
 			}
+			earlier := len(c.moments)
 			c.run(edited)
-			if failed := c.finish(edited); failed != nil {
+			if failed := c.forgetIfTooLarge(c.finish(edited), earlier); failed != nil {
 				return failed
 			}
-			starts = append(starts, edited)
+			if edited.problem == nil {
+				starts = append(starts, edited)
+			}
 		}
 	}
+	return nil
+}
+
+// forgetIfTooLarge returns a history that has truly failed, or nil. After errTooLarge, it keeps only
+// the moments of the earlier histories, since the cluster would grow from the others, too.
+func (c *calm) forgetIfTooLarge(failed *history, earlier int) *history {
+	if failed == nil || failed.problem != errTooLarge {
+		return failed
+	}
+	c.moments, c.isIncomplete = c.moments[:earlier], true
 	return nil
 }
 
@@ -136,19 +163,19 @@ func (c *calm) settle(h *history) {
 // keeping keeps the moment before each choice. left is the budget for a history that goes on there.
 func (c *calm) keeping(h *history, left Budget, choose chooser) chooser {
 	return func(events []event) int {
+		if h.countPods() > maxCalmPods {
+			h.problem = errTooLarge
+			return -1
+		}
 		c.keep(h, left)
 		return choose(events)
 	}
 }
 
-// keep leaves out a cluster that has more pods than the advised size with a full surge. Random
-// updates of so many pods would make a test several times as slow.
 func (c *calm) keep(h *history, left Budget) {
-	if h.countPods() <= 2*maxPods {
-		moment := *h
-		moment.at.left = left
-		c.moments = append(c.moments, moment)
-	}
+	moment := *h
+	moment.at.left = left
+	c.moments = append(c.moments, moment)
 }
 
 // edit lets an entry of Edits happen to the first object that it changes, and reports whether it

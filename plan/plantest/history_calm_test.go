@@ -17,7 +17,6 @@ import (
 
 	"github.com/kubeplan/kubeplan/internal/generic"
 	"github.com/kubeplan/kubeplan/internal/plannertest"
-	"github.com/kubeplan/kubeplan/internal/testsize"
 	"github.com/kubeplan/kubeplan/plan"
 	"github.com/kubeplan/kubeplan/plan/plantest"
 	"github.com/kubeplan/kubeplan/plan/workloads"
@@ -216,24 +215,29 @@ func TestFuzzUpdatesTheRunningWorkload(t *testing.T) {
 	checkFailure(t, child, needsNoSeed, foldsStart, exceedsFive)
 }
 
-// With 20 pods, a slow update may take 4,000 steps. Here, each step would be slower than the last.
-func TestUpdateThatKeepsCreatingPodsEndsInTime(t *testing.T) {
-	testsize.SkipIfQuick(t)
-	scope := plantest.Scope{Subject: startingWithSpec(plantest.ReplicaSets(), "replicas: 20"), Budget: plantest.Budget{Edits: 1}}
-	scope.Edits = []plantest.Edit{annotationEdit(plan.Ref{Kind: "ReplicaSet", Name: "web"}, "bug")}
-	scope.Step, scope.Always = nil, func(at plantest.Snapshot) error {
-		if len(at.List("Pod")) > 700 {
-			return errNever
+func TestCalmHistoryEndsInALargeCluster(t *testing.T) {
+	annotate := annotationEdit(plan.Ref{Kind: "ReplicaSet", Name: "web"}, "bug")
+	for name, test := range map[string]struct {
+		replicas    string
+		wantMoments bool
+	}{
+		"Start has too many pods": {replicas: "61"},
+		"an edit adds ever more":  {replicas: "2", wantMoments: true},
+	} {
+		subject := plannertest.Mutated(startingWithSpec(plantest.ReplicaSets(), "replicas: "+test.replicas), createsStrayPods)
+		subject.Edits, subject.Step = []plantest.Edit{annotate}, nil
+		output := &transcript{TB: t}
+		var run sync.WaitGroup
+		run.Go(func() {
+			moments := plantest.CheckCalmHistories(plantest.Scope{Subject: subject, Budget: plantest.Budget{Edits: 1}}, output)
+			if (len(moments) > 0) != test.wantMoments {
+				t.Errorf("%s: random histories go on from %d moments", name, len(moments))
+			}
+		})
+		run.Wait()
+		if !strings.HasPrefix(output.text, "the test checks less") {
+			t.Errorf("%s: got %.200q", name, output.text)
 		}
-		return nil
-	}
-	scope.Subject = plannertest.Mutated(scope.Subject, createsStrayPods)
-	output := &transcript{TB: t}
-	var test sync.WaitGroup
-	test.Go(func() { plantest.CheckCalmHistories(scope, output) })
-	test.Wait()
-	if !strings.Contains(output.text, "does not come to rest") {
-		t.Errorf("got %.200s", output.text)
 	}
 }
 

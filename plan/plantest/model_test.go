@@ -100,3 +100,14 @@ func TestOnlyASmallWorkloadHasToComeToRestInTime(t *testing.T) {
 		}
 	}
 }
+
+// A slow update gets more steps. With ever more pods, those would take very long.
+func TestHistoryWhosePodsKeepGrowingHasNoHigherLimit(t *testing.T) {
+	scope := Scope{Subject: ReplicaSets()}
+	scope.Step, scope.Finish = nil, true // each pod that succeeds stays, and is replaced
+	h := newHistory(scope.begin())
+	h.runUntilRest(lastEvent, 2*maxSettleSteps)
+	if !h.hasNoRest() || len(h.steps) > maxSettleSteps+1 {
+		t.Errorf("the history ends after %d steps with %v", len(h.steps), h.problem)
+	}
+}
