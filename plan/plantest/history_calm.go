@@ -1,7 +1,6 @@
 package plantest
 
 import (
-	"errors"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -22,8 +21,12 @@ const noSeed = "This history has no fault, and needs no seed: each run of this t
 // ten times as slow.
 const maxCalmPods = 2 * maxPods
 
-// errTooLarge ends a calm history, and is no failure.
-var errTooLarge = errors.New("the cluster has too many pods")
+// isTooLarge reports whether a history that begins calmly ends here, without a failure. The number
+// of steps cannot tell a slow update of so many pods from a planner that creates pods forever.
+func (h *history) isTooLarge() bool { return h.beginsCalmly && h.countPods() > maxCalmPods }
+
+// hasEndedEarly reports whether the history has failed, or is too large.
+func (h *history) hasEndedEarly() bool { return h.problem != nil || h.isTooLarge() }
 
 // checkCalmHistories ends the test if a calm history fails.
 func (s Scope) checkCalmHistories(t testing.TB) moments {
@@ -63,7 +66,7 @@ func (h *history) fork() *history {
 type calm struct {
 	choose       chooser
 	moments      moments
-	isIncomplete bool // a history has ended with errTooLarge
+	isIncomplete bool // a history was too large
 }
 
 // playAll returns the first history that fails, or nil.
@@ -77,7 +80,7 @@ func (c *calm) playAll(s Scope) (failed *history) {
 		c.run(running)
 	}
 	failed = c.forgetIfTooLarge(c.finish(running), 0)
-	if failed != nil || running.problem != nil {
+	if failed != nil || running.hasEndedEarly() {
 		return failed
 	}
 	return c.playEdits(running)
@@ -102,7 +105,7 @@ func (c *calm) playEdits(running *history) (failed *history) {
 			if failed := c.forgetIfTooLarge(c.finish(edited), earlier); failed != nil {
 				return failed
 			}
-			if edited.problem == nil {
+			if !edited.hasEndedEarly() {
 				starts = append(starts, edited)
 			}
 		}
@@ -110,11 +113,11 @@ func (c *calm) playEdits(running *history) (failed *history) {
 	return nil
 }
 
-// forgetIfTooLarge returns a history that has truly failed, or nil. After errTooLarge, it keeps only
-// the moments of the earlier histories, since the cluster would grow from the others, too.
-func (c *calm) forgetIfTooLarge(failed *history, earlier int) *history {
-	if failed == nil || failed.problem != errTooLarge {
-		return failed
+// forgetIfTooLarge returns the history if it has failed, or nil. If it is too large, only the
+// moments of the earlier histories stay, since the cluster would grow from the others, too.
+func (c *calm) forgetIfTooLarge(ended *history, earlier int) (failed *history) {
+	if ended == nil || ended.problem != nil {
+		return ended
 	}
 	c.moments, c.isIncomplete = c.moments[:earlier], true
 	return nil
@@ -130,11 +133,12 @@ func (c *calm) run(h *history) {
 }
 
 // finish lets copies of a history end in two ways: at once, and after the next wake-up. An edit may
-// take effect only then, as with the next run of a CronJob.
-func (c *calm) finish(h *history) (failed *history) {
+// take effect only then, as with the next run of a CronJob. It returns the first copy that has
+// ended early, or nil.
+func (c *calm) finish(h *history) (ended *history) {
 	atOnce := h.fork()
 	c.settle(atOnce)
-	if atOnce.problem != nil {
+	if atOnce.hasEndedEarly() {
 		return atOnce
 	}
 	later := h.fork()
@@ -148,7 +152,7 @@ func (c *calm) finish(h *history) (failed *history) {
 	}
 	c.run(later)
 	c.settle(later)
-	if later.problem != nil {
+	if later.hasEndedEarly() {
 		return later
 	}
 	return nil
@@ -163,10 +167,6 @@ func (c *calm) settle(h *history) {
 // keeping keeps the moment before each choice. left is the budget for a history that goes on there.
 func (c *calm) keeping(h *history, left Budget, choose chooser) chooser {
 	return func(events []event) int {
-		if h.countPods() > maxCalmPods {
-			h.problem = errTooLarge
-			return -1
-		}
 		c.keep(h, left)
 		return choose(events)
 	}

@@ -167,12 +167,14 @@ func drainsSlowly(steps int) plannertest.Bug {
 	})
 }
 
-// This update takes more steps than other histories may take.
+// This update takes more steps than other histories may take. It also more than doubles the pods.
 func TestSlowUpdateComesToRest(t *testing.T) {
 	withChecks(t, 0)
-	scope := plantest.Scope{Subject: startingWithSpec(ordered, "replicas: 14"), Budget: plantest.Budget{Edits: 1}}
-	scope.Subject, scope.Edits = plannertest.Mutated(scope.Subject, drainsSlowly(160)), scope.Edits[2:]
-	plantest.CheckHistories(t, scope)
+	subject := plannertest.Mutated(startingWithSpec(ordered, "replicas: 7"), drainsSlowly(160))
+	subject.Edits = []plantest.Edit{plantest.EditOf("kubectl apply", "web", func(set *appsv1.StatefulSet) {
+		set.Spec.Replicas, set.Spec.Template.Spec.Containers[0].Image = new(int32(16)), "web:2"
+	})}
+	plantest.CheckHistories(t, plantest.Scope{Subject: subject, Budget: plantest.Budget{Edits: 1}})
 }
 
 // withLimitOfFive has a wrapper that allows one unavailable pod too many.

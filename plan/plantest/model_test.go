@@ -1,6 +1,7 @@
 package plantest
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -101,13 +102,15 @@ func TestOnlyASmallWorkloadHasToComeToRestInTime(t *testing.T) {
 	}
 }
 
-// A slow update gets more steps. With ever more pods, those would take very long.
-func TestHistoryWhosePodsKeepGrowingHasNoHigherLimit(t *testing.T) {
+// A slow update gets more steps. With ever more pods, those would take very long. The test cannot
+// know whether such a planner is wrong, so the history neither fails nor has to reach its goal.
+func TestHistoryFromACalmMomentEndsInALargeCluster(t *testing.T) {
 	scope := Scope{Subject: ReplicaSets()}
 	scope.Step, scope.Finish = nil, true // each pod that succeeds stays, and is replaced
-	h := newHistory(scope.begin())
-	h.runUntilRest(lastEvent, 2*maxSettleSteps)
-	if !h.hasNoRest() || len(h.steps) > maxSettleSteps+1 {
-		t.Errorf("the history ends after %d steps with %v", len(h.steps), h.problem)
+	scope.Goal = func(Snapshot) error { return errors.New("the goal is never reached") }
+	h := newHistory(scope.begin()).fork()
+	h.settle(lastEvent, maxSettleSteps)
+	if h.problem != nil || h.countPods() <= maxCalmPods || h.countPods() > 2*maxCalmPods {
+		t.Errorf("the history ends with %d pods and %v", h.countPods(), h.problem)
 	}
 }
