@@ -40,7 +40,7 @@ func (h *history) needsCalendar() bool {
 	withCalendar.Calendar = true
 	trial := &history{model: &withCalendar, at: h.at}
 	trial.settle(lastEvent, replaySettleSteps)
-	if trial.problem != nil {
+	if trial.hasEndedEarly() {
 		return false
 	}
 	wakesAgain := len(h.events(trial.at)) > 0

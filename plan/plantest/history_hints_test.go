@@ -98,3 +98,15 @@ func TestHintOfDrawnPolicy(t *testing.T) {
 		}
 	}
 }
+
+// The trial with Calendar ends only because it has too many pods. That is no rest.
+func TestGrowingClusterGetsNoHintAboutCalendar(t *testing.T) {
+	scope := Scope{Subject: ReplicaSets()}
+	scope.Step, scope.Finish = nil, true // each pod that succeeds stays, and is replaced
+	scope.Goal = func(Snapshot) error { return nil }
+	h := newHistory(scope.begin()).fork()
+	h.settle(lastEvent, replaySettleSteps)
+	if problem := h.withHint().problem; problem != errNoRest {
+		t.Errorf("got %v, want no hint", problem)
+	}
+}
