@@ -167,12 +167,12 @@ func drainsSlowly(steps int) plannertest.Bug {
 	})
 }
 
-// This update takes more steps than other histories may take. It also more than doubles the pods.
+// This update takes more steps than other histories may take. It also adds pods, which need steps, too.
 func TestSlowUpdateComesToRest(t *testing.T) {
 	withChecks(t, 0)
-	subject := plannertest.Mutated(startingWithSpec(ordered, "replicas: 7"), drainsSlowly(160))
+	subject := plannertest.Mutated(startingWithSpec(ordered, "replicas: 5"), drainsSlowly(190))
 	subject.Edits = []plantest.Edit{plantest.EditOf("kubectl apply", "web", func(set *appsv1.StatefulSet) {
-		set.Spec.Replicas, set.Spec.Template.Spec.Containers[0].Image = new(int32(16)), "web:2"
+		set.Spec.Replicas, set.Spec.Template.Spec.Containers[0].Image = new(int32(30)), "web:2"
 	})}
 	plantest.CheckHistories(t, plantest.Scope{Subject: subject, Budget: plantest.Budget{Edits: 1}})
 }
