@@ -167,7 +167,8 @@ func drainsSlowly(steps int) plannertest.Bug {
 	})
 }
 
-// This update takes more steps than other histories may take. It also adds pods, which need steps, too.
+// This update takes more steps than other histories may take. Its edit also adds pods, so the limit
+// of steps has to grow with them.
 func TestSlowUpdateComesToRest(t *testing.T) {
 	withChecks(t, 0)
 	subject := plannertest.Mutated(startingWithSpec(ordered, "replicas: 5"), drainsSlowly(190))
