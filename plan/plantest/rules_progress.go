@@ -90,14 +90,10 @@ const missedWork = "%s, but time alone brings work, so no host would do it in ti
 	"Already at %s the plan is\n%s\n%#v"
 
 // checkWake goes from rest to rest by the wake-ups. Before a wake-up the plan stays empty, to the
-// last nanosecond. At the wake-up there is work, unless the kind says that it may have none. An
-// edit may also switch on a wrapper that drops the work.
+// last nanosecond. At the wake-up there is work, unless rules_idle.go has a reason for none.
 func (s Subject) checkWake(t *rapid.T) {
 	at := s.Draw(t)
 	var w host.Workload
-	mayIdle := func(at Snapshot) bool {
-		return s.MayIdle != nil && s.MayIdle(at) || at.isEdited && s.wrapped.plannerHasWork(at)
-	}
 	for range 3 {
 		at, _ = s.rest(t, at, &w, nil)
 		at.Undone, at.Memory = w.Undone, w.Memory
@@ -120,7 +116,7 @@ func (s Subject) checkWake(t *rapid.T) {
 		}
 		asked := at
 		at.Now = result.Wake
-		if woken := s.mustPlan(t, at); woken.Empty() && !mayIdle(at) {
+		if woken := s.mustPlan(t, at); woken.Empty() && !s.allowsIdle(at) {
 			t.Fatalf("there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n"+
 				"At %s the plan is\n%s\nAt %s the plan is\n%s\n%#v", s.tellTime(asked), text(result), s.tellTime(at), text(woken), asked)
 		}

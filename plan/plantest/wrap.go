@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -66,7 +65,7 @@ func Wrap(s Subject, wrapper func(workloads.Kind) workloads.Kind) Subject {
 		shown := w.shown(at)
 		return explain(at, shown, w.Goal(shown))
 	}
-	s.MayIdle, s.wrapped = w.mayIdle, &w
+	s.MayIdle, s.wrapped = w.defaultMayIdle, &w
 	if s.Follows != nil {
 		s.Follows = func(at Snapshot, waiting, refused plan.Action) bool { return w.Follows(w.shown(at), waiting, refused) }
 	}
@@ -177,20 +176,6 @@ func (w wrapped) check(check planCheck) planCheck {
 	}
 }
 
-// mayIdle also allows the wake-ups of the wrapper itself. At dusk, there may be nothing to pause.
-func (w wrapped) mayIdle(at Snapshot) bool {
-	if w.MayIdle != nil && w.MayIdle(w.shown(at)) {
-		return true
-	}
-	at.Now = at.Now.Add(-time.Nanosecond)
-	withoutWake := func(planner planFunc, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-		result, err := planner(workload, observed)
-		result.Wake = time.Time{}
-		return result, err
-	}
-	return !w.planThrough(at, withoutWake).Wake.IsZero()
-}
-
 // planner returns the Kind behind each [Wrap].
 func (s Subject) planner(policy any) workloads.Kind {
 	if s.wrapped != nil {
@@ -205,12 +190,6 @@ func (w wrapped) plannerRefuses(mistake string) bool {
 		return inner.plannerRefuses(mistake)
 	}
 	return w.Invalid[mistake] != nil
-}
-
-// plannerHasWork reports whether the planner would write, for what the wrapper shows it.
-func (w wrapped) plannerHasWork(at Snapshot) bool {
-	result, _ := w.Plan(w.shown(at))
-	return !result.Empty()
 }
 
 // plannerWaits reports whether the planner waits for a time, for what the wrapper shows it.
