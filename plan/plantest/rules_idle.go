@@ -41,3 +41,60 @@ func (w wrapped) ownWake(at Snapshot) time.Time {
 	}
 	return w.planThrough(at, withoutWake).Wake
 }
+
+// maxHolds is far more than a wrapper with a few windows of time begins in one case. A wrapper that
+// reaches it moves the timer along with the clock, so that the work is never due.
+const maxHolds = 10
+
+// beginsToHold reports whether the wake-up was right when it was set, and a wrapper has held the
+// work back since. A planner cannot know what it will be shown later. empty is the plan for woken.
+func (s Subject) beginsToHold(asked, woken Snapshot, empty workloads.Result) bool {
+	if s.wrapped == nil {
+		return false
+	}
+	planner, before := s.behindWrappers(asked)
+	_, now := s.behindWrappers(woken)
+	wasRightAt := func(instant time.Time) bool {
+		unchanged := before
+		unchanged.Now = instant
+		return unchanged.isShown && planner.hasReasonToWake(unchanged)
+	}
+	if now.isShown {
+		// Only the objects may have taken the work away: not the time, an error, or a dropped action.
+		_, err := planner.Plan(now)
+		return err == nil && !planner.hasReasonToWake(now) && wasRightAt(now.Now)
+	}
+
+	// The wrapper returns early. If it does so in silence, only the user can say that it is meant to.
+	saysSo := len(empty.Actions) > 0 || !empty.Wake.IsZero()
+	isIntended := saysSo || s.Goal(woken) == nil && planner.Goal(now) != nil
+	// One function may apply two wrappers, and the early return then skips the other one, too.
+	skipsOwnWake := s.wrapped.ownWake(asked).Equal(woken.Now) && !s.wrapped.defaultMayIdle(woken)
+	clockOffset := before.Now.Sub(asked.Now).Truncate(time.Second) // the wrapper may show whole seconds
+	return isIntended && (skipsOwnWake || wasRightAt(woken.Now.Add(clockOffset)))
+}
+
+func (s Subject) hasReasonToWake(at Snapshot) bool { return s.hasWork(at) || s.mayIdle(at) }
+
+// behindWrappers returns the Subject behind each [Wrap], and what the wrappers show to its planner.
+// The snapshot is not shown if one of them returns early.
+func (s Subject) behindWrappers(at Snapshot) (planner Subject, shown Snapshot) {
+	for at.isShown = true; s.wrapped != nil; s = s.wrapped.Subject {
+		if at.isShown {
+			at = s.wrapped.shown(at)
+		}
+	}
+	return s, at
+}
+
+func (s Subject) adviceOnIdle() string {
+	advice := "there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n" +
+		"Call the previous MayIdle from yours, unless it is nil. Otherwise the wake-ups that it allows fail."
+	if s.wrapped != nil {
+		advice += " After Wrap, these include the wrapper's own wake-ups.\n" +
+			"Without MayIdle, a wrapper may begin to hold back the work for which its planner wakes: " +
+			"it shows objects that need no work, or returns early with a plan.Wait. " +
+			"It may not drop the work from the plan, show an earlier time, or move the timer again and again."
+	}
+	return advice
+}

@@ -94,7 +94,7 @@ const missedWork = "%s, but time alone brings work, so no host would do it in ti
 func (s Subject) checkWake(t *rapid.T) {
 	at := s.Draw(t)
 	var w host.Workload
-	for range 3 {
+	for wakeUps, holds := 0, 0; wakeUps < 3; {
 		at, _ = s.rest(t, at, &w, nil)
 		at.Undone, at.Memory = w.Undone, w.Memory
 		result := s.mustPlan(t, at)
@@ -116,9 +116,14 @@ func (s Subject) checkWake(t *rapid.T) {
 		}
 		asked := at
 		at.Now = result.Wake
-		if woken := s.mustPlan(t, at); woken.Empty() && !s.allowsIdle(at) {
-			t.Fatalf("there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n"+
-				"At %s the plan is\n%s\nAt %s the plan is\n%s\n%#v", s.tellTime(asked), text(result), s.tellTime(at), text(woken), asked)
+		switch woken := s.mustPlan(t, at); {
+		case !woken.Empty() || s.allowsIdle(at):
+			wakeUps++
+		case holds < maxHolds && s.beginsToHold(asked, at, woken):
+			holds++ // the next round checks that the wrapper wakes at the end of the hold
+		default:
+			t.Fatalf("%s\nAt %s the plan is\n%s\nAt %s the plan is\n%s\n%#v",
+				s.adviceOnIdle(), s.tellTime(asked), text(result), s.tellTime(at), text(woken), asked)
 		}
 	}
 }
