@@ -30,10 +30,6 @@ func jobStep(before, after Snapshot) error {
 	)
 }
 
-func jobStaleStep(before, after Snapshot) error {
-	return guarantee("CountsOnce", compareJobCounts(countJobPods(before), countJobPods(after)))
-}
-
 func jobFormulas(s Snapshot, result workloads.Result) error {
 	count, created := countJobPods(s), createdBy[*corev1.Pod](result)
 	return errors.Join(
