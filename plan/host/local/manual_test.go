@@ -125,6 +125,25 @@ func (m *machine) wantNoPods() {
 	}
 }
 
+func TestWorkloadWithoutAPlannerGetsNoPods(t *testing.T) {
+	m := newMachine(t)
+	m.apply(manifest("v1", "ReplicationController", "name: w",
+		"replicas: 1, selector: {app: w}, template: {metadata: {labels: {app: w}}, spec: {"+oneContainer+"}}"))
+	m.wantNoPods()
+	if stored := m.Store.List("ReplicationController", ""); len(stored) != 1 {
+		t.Errorf("the store has %d ReplicationControllers", len(stored))
+	}
+}
+
+func TestPodsHaveNoDefaults(t *testing.T) {
+	m := newMachine(t)
+	m.apply(manifest("apps/v1", "Deployment", "name: w", podsOf("w", "app")))
+	m.wantPods()
+	if policy := m.Store.List("Pod", "")[0].(*corev1.Pod).Spec.RestartPolicy; policy != "" {
+		t.Errorf("the pod has the restartPolicy %q", policy)
+	}
+}
+
 // See "The local host" in docs/guarantees-reference.md.
 func TestDeleteAJobWhosePodsAreRefused(t *testing.T) {
 	m := newMachine(t)
