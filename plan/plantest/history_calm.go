@@ -8,9 +8,8 @@ import (
 	"github.com/kubeplan/kubeplan/plan"
 )
 
-// A calm history has no fault and no stale cache: the workload of Start runs, and then gets one
-// edit. A random history hardly ever does that, since it spends its budget while the first pods
-// start.
+// A calm history has no fault and no stale cache: Start comes to rest, and then gets one edit. A
+// random history hardly ever does that, since it spends its budget while the first pods start.
 
 // moments are the states of the calm histories, from which random histories go on.
 type moments []history
@@ -37,7 +36,7 @@ func (s Scope) checkCalmHistories(t testing.TB) moments {
 		t.Fatalf("%v\n%s\n%s", failed.problem, noSeed, failed)
 	}
 	if c.isIncomplete {
-		t.Logf("the test checks less, because it updates a running workload only in a cluster of at most %d pods: "+
+		t.Logf("the test checks less, because it plays each edit on Start at rest only in a cluster of at most %d pods: "+
 			"lower the number of pods in Start and Edits", maxCalmPods)
 	}
 	return c.moments

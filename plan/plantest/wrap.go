@@ -46,6 +46,10 @@ import (
 // plan also writes, no check finds a Wake in the past. A wrapper that shows an object that does not
 // exist has to correct the status, which counts that object.
 //
+// The wrapper hardly ever gets these unusual workloads, since a plain rule of yours could fail for
+// them: a selector without matchLabels, another controller in managedBy, finalizers in the
+// template, or a name of 253 characters.
+//
 // The DaemonSet of Start gets the annotation deprecated.daemonset.template.generation, as from an
 // API server. While it is there, pods count as updated until the stored template changes. So a
 // wrapper that changes the template must delete the annotation from its copy.
