@@ -17,6 +17,9 @@ import (
 //   - It has succeeded, perhaps at an index that is already completed, or that fails now.
 //   - It was evicted after its failure, so another rule of the podFailurePolicy matches it.
 //   - The selector no longer matches it.
+//
+// Known limitation: The rule does not allow for an edit that removes the finalizer or the owner of
+// a pod. A record of such a pod looks like that of a pod that is counted twice.
 
 // jobStaleStep accepts each new record that an earlier state of its pod explains. Then the counts
 // have to agree. A plain allowance for such pods would also hide a pod that is counted twice.
@@ -81,11 +84,13 @@ func wasIgnored(j *batchv1.Job, pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodFailed && ignoresFailure(j, beforeEviction(pod))
 }
 
-// beforeEviction returns a pod without conditions. The Eviction API adds DisruptionTarget also to a
-// pod that has finished.
+// beforeEviction returns a pod without the condition DisruptionTarget. The Eviction API adds that
+// condition also to a pod that has finished.
 func beforeEviction(pod *corev1.Pod) *corev1.Pod {
 	earlier := *pod
-	earlier.Status.Conditions = nil
+	earlier.Status.Conditions = generic.Without(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.DisruptionTarget
+	})
 	return &earlier
 }
 

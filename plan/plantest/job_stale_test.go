@@ -18,15 +18,20 @@ import (
 
 // podEvents are what can happen to a pod of a Job. withFailurePolicy explains the exit codes.
 var podEvents = map[string]func(*corev1.Pod){
-	"succeeds":      exiting(0),
-	"fails":         exiting(1),
-	"is-ignored":    exiting(2),
-	"fails-job":     exiting(3),
-	"fails-index":   exiting(4),
-	"is-deleted":    terminate,
-	"is-evicted":    evict,
-	"is-relabeled":  func(pod *corev1.Pod) { pod.Labels = nil },
-	"is-counted":    func(pod *corev1.Pod) { pod.Finalizers = nil },
+	"succeeds":     exiting(0),
+	"fails":        exiting(1),
+	"is-ignored":   exiting(2),
+	"fails-job":    exiting(3),
+	"fails-index":  exiting(4),
+	"is-deleted":   terminate,
+	"is-evicted":   evict,
+	"is-relabeled": func(pod *corev1.Pod) { pod.Labels = nil },
+	"is-counted":   func(pod *corev1.Pod) { pod.Finalizers = nil },
+	"is-orphaned":  func(pod *corev1.Pod) { pod.OwnerReferences = nil },
+	"has-no-index": func(pod *corev1.Pod) { pod.Annotations = nil },
+	"runs-out-of-disk": func(pod *corev1.Pod) {
+		pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: "DiskFull", Status: corev1.ConditionTrue})
+	},
 	"has-index-one": func(pod *corev1.Pod) { pod.Annotations[batchv1.JobCompletionIndexAnnotation] = "1" },
 }
 
@@ -47,7 +52,7 @@ func terminate(pod *corev1.Pod) {
 
 func evict(pod *corev1.Pod) {
 	terminate(pod)
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue}}
+	pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue})
 }
 
 // stalePod has the events that the host has seen, and those that it has missed.
@@ -231,6 +236,41 @@ func TestStaleJobStillCountsOnce(t *testing.T) {
 			pods:  []stalePod{{seen: "is-deleted", missed: "succeeds"}},
 			spoil: countsAFailure,
 		},
+		"a pod is listed twice": {
+			job:   jobWith("status: {uncountedTerminatedPods: {failed: [a]}}"),
+			pods:  []stalePod{{seen: "fails"}},
+			spoil: listingAsFailed("a"),
+		},
+		"the pod of nobody is listed": {
+			job:   jobWith(),
+			pods:  []stalePod{{seen: "fails is-relabeled is-orphaned"}},
+			spoil: listingAsFailed("a"),
+		},
+		"a pod without an index is listed": {
+			job:   jobWith(indexed),
+			pods:  []stalePod{{seen: "has-no-index fails"}},
+			spoil: listingAsFailed("a"),
+		},
+		"a terminating pod is listed although the Job waits for its end": {
+			job:   jobWith("spec: {podReplacementPolicy: Failed}"),
+			pods:  []stalePod{{seen: "is-deleted"}},
+			spoil: listingAsFailed("a"),
+		},
+		"a running pod is listed as succeeded": {
+			job:   jobWith(),
+			pods:  []stalePod{{}},
+			spoil: func(status *batchv1.JobStatus) { status.UncountedTerminatedPods.Succeeded = []types.UID{"a"} },
+		},
+		"a running pod completes its index": {
+			job:   jobWith(indexed),
+			pods:  []stalePod{{}},
+			spoil: func(status *batchv1.JobStatus) { status.CompletedIndexes = "0" },
+		},
+		"a failed index completes": {
+			job:   jobWith(withLimitPerIndex, "status: {failedIndexes: '0'}"),
+			pods:  []stalePod{{seen: "succeeds"}},
+			spoil: func(status *batchv1.JobStatus) { status.CompletedIndexes, status.FailedIndexes = "0", new("") },
+		},
 		"an index fails without a failed pod": {
 			job:   jobWith(withLimitPerIndex),
 			pods:  []stalePod{{missed: "succeeds"}, {seen: "has-index-one fails"}},
@@ -254,10 +294,20 @@ func TestStaleJobStillCountsOnce(t *testing.T) {
 	}
 }
 
+// The plan ignores a failure, and removes the finalizer. Only an eviction can have changed the pod.
 func TestStaleJobLosesNoFailure(t *testing.T) {
-	seen, _ := staleCluster(jobWith(countingEvictions), stalePod{seen: "is-ignored"})
-	_, stored := staleCluster(jobWith(countingEvictions), stalePod{seen: "fails is-evicted"})
-	if err := judgeStalePlan(seen, stored, nil); err == nil {
-		t.Error("a pod loses its finalizer, although the podFailurePolicy has never ignored it")
+	j := jobWith(`spec: {podFailurePolicy: {rules: [
+		{action: Count, onPodConditions: [{type: DisruptionTarget, status: "True"}, {type: DiskFull, status: "True"}]},
+		{action: Ignore, onExitCodes: {operator: In, values: [2]}}]}}`)
+	seen, _ := staleCluster(j, stalePod{seen: "is-ignored"})
+	for events, isLost := range map[string]bool{
+		"is-ignored is-evicted":       false,
+		"fails is-evicted":            true,
+		"runs-out-of-disk is-ignored": true,
+	} {
+		_, stored := staleCluster(j, stalePod{seen: events})
+		if err := judgeStalePlan(seen, stored, nil); (err != nil) != isLost {
+			t.Errorf("%s: got %v, want an error: %t", events, err, isLost)
+		}
 	}
 }
