@@ -104,6 +104,8 @@ func composed(outer, inner plannertest.Bug) plannertest.Bug {
 	}
 }
 
+var showsSuspended = plannertest.Misreading(merging("spec: {suspend: true}"))
+
 func returnsAWait(_ plannertest.Planner, workload plan.Object, _ workloads.Observed) (workloads.Result, error) {
 	wait := plan.Wait{For: plan.WaitPaused, Object: plan.RefTo(workload), Reason: "nothing changes at night"}
 	return workloads.Result{Result: plan.Result{Actions: []plan.Action{wait}}}, nil
@@ -213,8 +215,7 @@ func TestHoldOfAWrapperWithAnotherClock(t *testing.T) {
 		return planner(workload, observed)
 	}
 	wakesLater := plannertest.Waking(func(wake time.Time) time.Time { return wake.Add(time.Second) })
-	suspends := plannertest.Misreading(merging("spec: {suspend: true}"))
-	for _, hold := range []plannertest.Bug{suspends, returnsAWait} {
+	for _, hold := range []plannertest.Bug{showsSuspended, returnsAWait} {
 		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), composed(wakesLater, isASecondBehind))), "")
 		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), showsWholeSeconds)), "")
 		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), isASecondBehind)), idleWakeUp)
@@ -223,8 +224,7 @@ func TestHoldOfAWrapperWithAnotherClock(t *testing.T) {
 
 func TestEarlyReturnMaySkipTheWakeUpOfAnotherWrapper(t *testing.T) {
 	subject := cronJobAtDusk(t)
-	suspends := plannertest.Misreading(merging("spec: {suspend: true}"))
-	inner := composed(wakingAt(dawn), suspends)
+	inner := composed(wakingAt(dawn), showsSuspended)
 	checkWakeUps(t, wrapAsIs(subject, composed(fromDusk(returnsAWait), inner)), "")
 	checkWakeUps(t, wrapAsIs(subject, composed(fromDusk(returnsNothing), inner)), idleWakeUp)
 }
@@ -253,11 +253,27 @@ func TestAdviceOnMayIdle(t *testing.T) {
 	checkWakeUps(t, subject, "Call the previous MayIdle")
 }
 
-// A test may be stricter than the built-in Subject.
+// A planner of the user wakes at dusk without work.
+func TestHoldAtAnIdleWakeUpOfThePlanner(t *testing.T) {
+	planner := plannertest.Mutated(cronJobAtDusk(t), composed(wakingAt(dusk), showsSuspended))
+	checkWakeUps(t, wrapAsIs(planner, fromDusk(showsSuspended)), idleWakeUp)
+
+	planner.MayIdle = func(at plantest.Snapshot) bool { return at.Workload.(*batchv1.CronJob).Spec.Suspend == nil }
+	checkWakeUps(t, wrapAsIs(planner, fromDusk(showsSuspended)), "")
+}
+
+// A test may be stricter than Wrap. No hold begins at these wake-ups.
 func TestHoldDoesNotReplaceMayIdle(t *testing.T) {
-	subject := wrapAsIs(plantest.DaemonSets(), unchanged)
-	subject.MayIdle = nil
-	if !plannertest.Finds(ruleOf(subject, "wake-ups are exact"), 2000) {
-		t.Error("the idle wake-ups of the planner are still allowed")
+	planner := plannertest.Mutated(cronJobAtDusk(t), composed(wakingAt(dusk), showsSuspended))
+	planner.MayIdle = func(plantest.Snapshot) bool { return true }
+	for name, subject := range map[string]plantest.Subject{
+		"of the planner": wrapAsIs(planner, unchanged),
+		"of the wrapper": wrapAsIs(cronJobAtDusk(t), composed(wakingAt(dusk), returnsAWait)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			checkWakeUps(t, subject, "")
+			subject.MayIdle = nil
+			checkWakeUps(t, subject, idleWakeUp)
+		})
 	}
 }
