@@ -47,8 +47,8 @@ import (
 // exist has to correct the status, which counts that object.
 //
 // The wrapper hardly ever gets these unusual workloads, since a plain rule of yours could fail for
-// them: a selector without matchLabels, another controller in managedBy, finalizers in the
-// template, or a name of 253 characters.
+// them: another controller in managedBy, finalizers in the template, a name of 253 characters, or
+// a selector without matchLabels. Only a ReplicaSet often has such a selector.
 //
 // The DaemonSet of Start gets the annotation deprecated.daemonset.template.generation, as from an
 // API server. While it is there, pods count as updated until the stored template changes. So a
