@@ -98,12 +98,13 @@ func jobWith(fields ...string) *batchv1.Job {
 	policy := j.Spec.PodFailurePolicy
 	if policy != nil && j.Spec.BackoffLimitPerIndex != nil {
 		codes := &batchv1.PodFailurePolicyOnExitCodesRequirement{Operator: batchv1.PodFailurePolicyOnExitCodesOpIn, Values: []int32{4}}
-		policy.Rules = append(policy.Rules, batchv1.PodFailurePolicyRule{Action: batchv1.PodFailurePolicyActionFailIndex, OnExitCodes: codes})
+		failsIndex := batchv1.PodFailurePolicyRule{Action: batchv1.PodFailurePolicyActionFailIndex, OnExitCodes: codes}
+		policy.Rules = append(policy.Rules, failsIndex)
 	}
 	return j
 }
 
-// staleCluster returns what a host sees, and what is stored. The pods are a, b and so on, at index 0.
+// staleCluster returns what a host sees, and what is stored. The pods are a and b, at index 0.
 func staleCluster(j *batchv1.Job, pods ...stalePod) (seen, stored plantest.Snapshot) {
 	var running []plan.Object
 	for i, life := range pods {
