@@ -32,7 +32,7 @@ func (w wrapped) defaultMayIdle(at Snapshot) bool {
 	return !w.ownWake(at).IsZero()
 }
 
-// ownWake returns the Wake that the wrapper sets if its planner sets none.
+// ownWake returns the Wake that the wrapper sets if its planner sets none. It may be much later.
 func (w wrapped) ownWake(at Snapshot) time.Time {
 	withoutWake := func(planner planFunc, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 		result, err := planner(workload, observed)
@@ -52,29 +52,55 @@ func (s Subject) beginsToHold(asked, woken Snapshot, empty workloads.Result) boo
 	if s.wrapped == nil {
 		return false
 	}
-	planner, before := s.behindWrappers(asked)
-	_, now := s.behindWrappers(woken)
-	wasRightAt := func(instant time.Time) bool {
-		unchanged := before
-		unchanged.Now = instant
-		return unchanged.isShown && planner.hasReasonToWake(unchanged)
+	planner, shown := s.behindWrappers(woken)
+	if !shown.isShown {
+		// If the wrapper returns in silence, only the user can say that it is meant to.
+		saysSo := len(empty.Actions) > 0 || !empty.Wake.IsZero()
+		isIntended := saysSo || s.Goal(woken) == nil && planner.Goal(shown) != nil
+		return isIntended && s.skipsARightWakeUp(asked, woken)
 	}
-	if now.isShown {
-		// Only the objects may have taken the work away: not the time, an error, or a dropped action.
-		_, err := planner.Plan(now)
-		return err == nil && !planner.hasReasonToWake(now) && wasRightAt(now.Now)
-	}
-
-	// The wrapper returns early. If it does so in silence, only the user can say that it is meant to.
-	saysSo := len(empty.Actions) > 0 || !empty.Wake.IsZero()
-	isIntended := saysSo || s.Goal(woken) == nil && planner.Goal(now) != nil
-	// One function may apply two wrappers, and the early return then skips the other one, too.
-	skipsOwnWake := s.wrapped.ownWake(asked).Equal(woken.Now) && !s.wrapped.defaultMayIdle(woken)
-	clockOffset := before.Now.Sub(asked.Now).Truncate(time.Second) // the wrapper may show whole seconds
-	return isIntended && (skipsOwnWake || wasRightAt(woken.Now.Add(clockOffset)))
+	// Only the objects may have taken the work away: not an error, a dropped action, or the time.
+	result, err := planner.Plan(shown)
+	return err == nil && result.Empty() && !planner.mayIdle(shown) && s.wasRightToWake(asked, shown.Now)
 }
 
-func (s Subject) hasReasonToWake(at Snapshot) bool { return s.hasWork(at) || s.mayIdle(at) }
+// skipsARightWakeUp is for a wrapper that returns early for woken, and so shows no time.
+func (s Subject) skipsARightWakeUp(asked, woken Snapshot) bool {
+	// One function may apply two wrappers. The early return of one then skips the other, too.
+	if s.wrapped.ownWake(asked).Equal(woken.Now) && !s.wrapped.defaultMayIdle(woken) {
+		return true
+	}
+	_, shown := s.behindWrappers(asked)
+	offset := shown.Now.Sub(asked.Now)
+	offset = max(offset, offset.Truncate(time.Second)) // the wrapper may only round the time down
+	return s.wasRightToWake(asked, woken.Now.Add(offset))
+}
+
+// wasRightToWake reports whether the host would have got work if only the planner's clock had moved
+// to an instant. A wrapper that holds back this work at any time, as by planning again, gives none.
+func (s Subject) wasRightToWake(asked Snapshot, instant time.Time) bool {
+	planner, unchanged := s.behindWrappers(asked)
+	unchanged.Now = instant
+	return unchanged.isShown && (planner.mayIdle(unchanged) || s.withPlannerAt(instant).hasWork(asked))
+}
+
+// withPlannerAt stops the clock of the planner behind all wrappers at an instant.
+func (s Subject) withPlannerAt(instant time.Time) Subject {
+	if s.wrapped != nil {
+		w := *s.wrapped
+		w.Subject = w.withPlannerAt(instant)
+		return Subject{Kind: w.kind}
+	}
+	return Subject{Kind: func(policy any) workloads.Kind {
+		kind := s.Kind(policy)
+		planner := kind.Plan
+		kind.Plan = func(workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+			observed.Now = instant
+			return planner(workload, observed)
+		}
+		return kind
+	}}
+}
 
 // behindWrappers returns the Subject behind each [Wrap], and what the wrappers show to its planner.
 // The snapshot is not shown if one of them returns early.
@@ -89,12 +115,12 @@ func (s Subject) behindWrappers(at Snapshot) (planner Subject, shown Snapshot) {
 
 func (s Subject) adviceOnIdle() string {
 	advice := "there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n" +
-		"Call the previous MayIdle from yours, unless it is nil. Otherwise the wake-ups that it allows fail."
+		"Save the previous MayIdle in a variable. Unless it is nil, call it from yours, and return true if it does."
 	if s.wrapped != nil {
-		advice += " After Wrap, these include the wrapper's own wake-ups.\n" +
-			"Without MayIdle, a wrapper may begin to hold back the work for which its planner wakes: " +
-			"it shows objects that need no work, or returns early with a plan.Wait. " +
-			"It may not drop the work from the plan, show an earlier time, or move the timer again and again."
+		advice += " It allows the wrapper's own wake-ups.\n" +
+			"You need not set MayIdle if the wrapper begins to hold back the work for which its planner wakes, " +
+			"and shows objects that need no work, or returns a plan.Wait without calling the planner. " +
+			"Set it only if the wrapper is meant to drop the planner's work, or to delay that work in another way."
 	}
 	return advice
 }

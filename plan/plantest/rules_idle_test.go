@@ -117,10 +117,14 @@ func returnsNothing(plannertest.Planner, plan.Object, workloads.Observed) (workl
 
 var dropsThePlan = plannertest.Spoil(func(_ plan.Object, _ workloads.Observed, result *workloads.Result) { *result = workloads.Result{} })
 
-func isASecondBehind(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
-	observed.Now = observed.Now.Add(-time.Second)
-	return planner(workload, observed)
+func showingTimePlus(offset time.Duration) plannertest.Bug {
+	return func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		observed.Now = observed.Now.Add(offset)
+		return planner(workload, observed)
+	}
 }
+
+var isASecondBehind = showingTimePlus(-time.Second)
 
 func swallowsErrors(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 	result, _ := planner(workload, observed)
@@ -209,16 +213,39 @@ func TestMistakesThatLookLikeAHold(t *testing.T) {
 	}
 }
 
+// The last call of the planner has no work, whether the wrapper holds it back at night or always.
+func TestHoldByPlanningAgain(t *testing.T) {
+	plansAgain := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		if result, err := planner(workload, observed); err != nil || result.Empty() {
+			return result, err
+		}
+		return showsSuspended(planner, workload, observed)
+	}
+	for place, subject := range inEachWrap(cronJobAtDusk(t), atNight(plansAgain)) {
+		t.Run("at night/"+place, func(t *testing.T) { checkWakeUps(t, subject, "") })
+	}
+	for place, subject := range inEachWrap(cronJobAtDusk(t), plansAgain) {
+		t.Run("always/"+place, func(t *testing.T) { checkWakeUps(t, subject, idleWakeUp) })
+	}
+}
+
 func TestHoldOfAWrapperWithAnotherClock(t *testing.T) {
 	showsWholeSeconds := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
 		observed.Now = observed.Now.Truncate(time.Second)
 		return planner(workload, observed)
 	}
-	wakesLater := plannertest.Waking(func(wake time.Time) time.Time { return wake.Add(time.Second) })
+	shifting := func(offset time.Duration) plannertest.Bug {
+		convertsWake := plannertest.Waking(func(wake time.Time) time.Time { return wake.Add(-offset) })
+		return composed(convertsWake, showingTimePlus(offset))
+	}
 	for _, hold := range []plannertest.Bug{showsSuspended, returnsAWait} {
-		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), composed(wakesLater, isASecondBehind))), "")
-		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), showsWholeSeconds)), "")
+		for _, clock := range []plannertest.Bug{shifting(-time.Second), showsWholeSeconds} {
+			checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), clock)), "")
+		}
 		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(fromDusk(hold), isASecondBehind)), idleWakeUp)
+
+		// The clock of the hold is ahead, too. Otherwise the planner would wake before dusk.
+		checkWakeUps(t, wrapAsIs(cronJobAtDusk(t), composed(shifting(time.Second/2), fromDusk(hold))), "")
 	}
 }
 
@@ -242,7 +269,7 @@ func TestGoalMayAcceptASilentHold(t *testing.T) {
 // The wrapper drops the run at dusk on purpose, and has nothing to do at dawn.
 func TestAdviceOnMayIdle(t *testing.T) {
 	subject := wrapAsIs(cronJobAtDusk(t), atNight(dropsThePlan))
-	checkWakeUps(t, subject, "Call the previous MayIdle")
+	checkWakeUps(t, subject, "Save the previous MayIdle")
 
 	previous := subject.MayIdle
 	isNight := func(at plantest.Snapshot) bool { return !at.Now.Before(dusk) && at.Now.Before(dawn) }
@@ -250,7 +277,7 @@ func TestAdviceOnMayIdle(t *testing.T) {
 	checkWakeUps(t, subject, "")
 
 	subject.MayIdle = isNight
-	checkWakeUps(t, subject, "Call the previous MayIdle")
+	checkWakeUps(t, subject, "Save the previous MayIdle")
 }
 
 // A planner of the user wakes at dusk without work.
