@@ -117,10 +117,10 @@ func (s Subject) adviceOnIdle() string {
 	advice := "there is nothing to do at the wake-up: set Result.Wake to the time of the work, or allow it in Subject.MayIdle.\n" +
 		"Save the previous MayIdle in a variable. Unless it is nil, call it from yours, and return true if it does."
 	if s.wrapped != nil {
-		advice += " It allows the wrapper's own wake-ups.\n" +
+		advice += " It allows each wake-up while the wrapper has a Wake of its own.\n" +
 			"You need not set MayIdle if the wrapper begins to hold back the work for which its planner wakes, " +
 			"and shows objects that need no work, or returns a plan.Wait without calling the planner. " +
-			"Set it only if the wrapper is meant to drop the planner's work, or to delay that work in another way."
+			"Set it only if the wrapper is meant to drop the planner's work, to plan again without it, or to stop the planner's clock."
 	}
 	return advice
 }
