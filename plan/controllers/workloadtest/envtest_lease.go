@@ -1,14 +1,46 @@
 package workloadtest
 
 import (
+	"context"
+	"os"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/util/uuid"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // lease is held by every kube-controller-manager while it runs, and by a Cluster.
 var lease = client.ObjectKey{Namespace: "kube-system", Name: "kube-controller-manager"}
+
+// A busy machine is no reason to stop, so the Lease lasts long.
+const (
+	leaseDuration = time.Minute
+	renewDeadline = 50 * time.Second
+)
+
+// newLock returns the lock with which a Cluster holds the Lease.
+func (c *Cluster) newLock(cfg *rest.Config) resourcelock.Interface {
+	c.t.Helper()
+	host, err := os.Hostname()
+	c.check(err)
+	holder := resourcelock.ResourceLockConfig{Identity: host + "_" + string(uuid.NewUUID())}
+	lock, err := resourcelock.NewFromKubeconfig(resourcelock.LeasesResourceLock, lease.Namespace, lease.Name, holder, cfg, renewDeadline)
+	c.check(err)
+	return patientLock{lock}
+}
+
+// patientLock waits for the answer to a renewal, even if the Cluster stops meanwhile. The API
+// server can still store a canceled renewal. The release of the Lease then conflicts with it, and
+// client-go 0.36 does not try again. So the next Cluster would find the Lease held.
+type patientLock struct{ resourcelock.Interface }
+
+// Update ends only with the answer, or with the timeout of the lock's client.
+func (l patientLock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	return l.Interface.Update(context.WithoutCancel(ctx), record)
+}
 
 // checkAlone fails the test if no API server answers, or if others run its workloads already.
 func (c *Cluster) checkAlone(host string) {
