@@ -60,13 +60,16 @@ func cronJob(schedule string) *batchv1.CronJob {
 	}}
 }
 
-// failed is a test that is expected to fail.
-type failed struct {
+// warned is a test that is expected to get errors. Fatalf still ends the real test.
+type warned struct {
 	testing.TB
 	message string
 }
 
-func (f *failed) Errorf(format string, args ...any) { f.message += fmt.Sprintf(format, args...) }
+func (w *warned) Errorf(format string, args ...any) { w.message += fmt.Sprintf(format, args...) }
+
+// failed is a test that is expected to fail. It needs a goroutine of its own: see failureOf.
+type failed struct{ warned }
 
 func (f *failed) Fatalf(format string, args ...any) {
 	f.Errorf(format, args...)
@@ -76,7 +79,7 @@ func (f *failed) Fatalf(format string, args ...any) {
 // failureOf returns with which message a test fails.
 func failureOf(t *testing.T, test func(testing.TB)) string {
 	t.Helper()
-	f := &failed{TB: t}
+	f := &failed{warned{TB: t}}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
