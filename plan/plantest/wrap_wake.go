@@ -63,7 +63,7 @@ func (s Subject) editAndRest(at *Snapshot, start plan.Object, edits []Edit) erro
 		drawn.SetAnnotations(labels.Merge(drawn.GetAnnotations(), edited.GetAnnotations()))
 		*at = s.afterEdit(*at, at.Workload, drawn)
 	}
-	*at = s.wrapped.afterItsObjects(*at)
+	*at = s.afterItsObjects(*at)
 	var w host.Workload
 	for range s.Rounds {
 		turn := &turn{view: view{server: at.Server}, plan: guarded(s.Kind(at.Policy)), workload: plan.RefTo(at.Workload), now: *at}
