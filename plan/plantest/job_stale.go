@@ -20,6 +20,10 @@ import (
 //
 // Known limitation: The rule does not allow for an edit that removes the finalizer or the owner of
 // a pod. A record of such a pod looks like that of a pod that is counted twice.
+//
+// Known limitation: A deleted pod that has completed its index may also be listed as failed. That
+// is right if another pod has completed the index, and the status does not say which one has. The
+// rule for a fresh cache refuses it.
 
 // jobStaleStep accepts each new record that an earlier state of its pod explains. Then the counts
 // have to agree. A plain allowance for such pods would also hide a pod that is counted twice.
