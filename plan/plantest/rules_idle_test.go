@@ -1,6 +1,8 @@
 package plantest_test
 
 import (
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -264,6 +266,42 @@ func TestGoalMayAcceptASilentHold(t *testing.T) {
 	// The built-in Goal knows no deadline, so it says nothing about the wrapper.
 	subject = wrapAsIs(wakingAtDusk(t, plantest.Jobs(), "spec: {activeDeadlineSeconds: 60}"), fromDusk(returnsNothing))
 	checkWakeUps(t, subject, idleWakeUp)
+}
+
+// To the rule about wake-ups, a hidden deadline looks like an intended hold.
+func TestOrderFindsAHiddenDeadline(t *testing.T) {
+	const deadline = 30 * time.Second
+	isOverdue := func(workload plan.Object, now time.Time) bool {
+		status := workload.(*batchv1.Job).Status
+		return len(status.Conditions) == 0 && status.StartTime != nil && now.Sub(status.StartTime.Time) >= deadline
+	}
+	hidesTheDeadline := func(planner plannertest.Planner, workload plan.Object, observed workloads.Observed) (workloads.Result, error) {
+		j := workload.(*batchv1.Job).DeepCopy()
+		if isOverdue(j, observed.Now) {
+			j.Spec.ActiveDeadlineSeconds = nil
+		}
+		return planner(j, observed)
+	}
+	explore := func(wrapper plannertest.Bug) *plantest.Counterexample {
+		builtIn := plantest.Jobs()
+		builtIn.Start[0].(*batchv1.Job).Spec.ActiveDeadlineSeconds = new(int64(deadline.Seconds()))
+		scope := plantest.Scope{Subject: wrap(builtIn, wrapper), Budget: plantest.Budget{Ticks: 1}}
+		order := scope.Order
+		scope.Order = func(at plantest.Snapshot, result workloads.Result) error {
+			if result.Empty() && isOverdue(at.Workload, at.Now) {
+				return errors.New("the Job outlives its deadline")
+			}
+			return order(at, result)
+		}
+		_, failure := plantest.Explore(scope, 1000)
+		return failure
+	}
+	if failure := explore(hidesTheDeadline); !strings.Contains(fmt.Sprint(failure), "outlives its deadline") {
+		t.Errorf("want a failure about the deadline, got %v", failure)
+	}
+	if failure := explore(unchanged); failure != nil {
+		t.Error(failure)
+	}
 }
 
 // The wrapper drops the run at dusk on purpose, and has nothing to do at dawn.
